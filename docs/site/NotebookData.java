@@ -44,6 +44,7 @@ final class NotebookData {
             });
         }
         unlessDamaged(writeUp::summary).ifPresent(files::add);
+        unlessDamaged(() -> Optional.of(writeUp.earlierSummaries())).ifPresent(drafts -> drafts.forEach(files::add));
     }
 
     private <T> Optional<T> unlessDamaged(Supplier<Optional<T>> draft) {

@@ -92,6 +92,6 @@ public record Score(
 
     /** Returns the rounded figure, or an empty string if the workload does not have it. */
     String formatted(Figure figure) {
-        return figure.cell(figures);
+        return samples.withoutNoise(figure, figure.cell(figures));
     }
 }

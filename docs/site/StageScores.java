@@ -52,7 +52,9 @@ public record StageScores(String stage, String arguments, int seeds, double boun
         return Optional.of(new StageScores(
                 stage,
                 document.at("/stages/0/arguments").asString(""),
-                document.path("seeds").asInt(0),
+                Math.max(
+                        document.path("seeds").asInt(0),
+                        Score.of(rows.get(0)).samples().seeds()),
                 rows.at("/0/bound_per_op").asDouble(0),
                 rows.valueStream().map(Score::of).toList()));
     }

@@ -90,7 +90,7 @@ final class ScoreCommand extends Verb {
             names = "--seeds",
             paramLabel = "N",
             description = "Seeds per run. Default: 3, or " + FULL_SEEDS + " for whole stages without --quick."
-                    + " By default, a comparison adds seeds, up to 40, while it cannot tell.")
+                    + " By default, partitions and close comparisons get more, up to 40.")
     private Integer givenSeeds;
 
     @Option(
@@ -172,7 +172,7 @@ final class ScoreCommand extends Verb {
             files.open(Stamp.of(spec), List.of());
             Stream<Stage> named = words.stream().flatMap(word -> Stage.find(word).stream());
             new ScoreSession(scoring(true), builder, runs, files, out())
-                    .scoreStages(words.isEmpty() ? Stage.ALL : named.toList());
+                    .scoreStages(words.isEmpty() ? Stage.ALL : named.toList(), givenSeeds == null);
             return;
         }
         Optional<Workspace> workspace = findWorkspace();

@@ -31,19 +31,26 @@ import score.Sweeps;
 
 /** Measures and prints for {@code score}. If it is interrupted, it still prints and writes what is finished. */
 record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles files, PrintWriter out) {
-    /** Scores each stage's solution with all its variants. */
-    void scoreStages(List<Stage> stages) throws SourceProblem {
+    /**
+     * Scores each stage's solution with all its variants.
+     *
+     * @param addsSeeds whether to run more seeds where partitions decide the cost
+     */
+    void scoreStages(List<Stage> stages, boolean addsSeeds) throws SourceProblem {
         var done = new ArrayList<Scores.OfStage>();
         try {
             for (Stage stage : stages) {
-                var rows = new ArrayList<Row>();
+                var rows = new LinkedHashMap<Entrant, Row>();
                 try {
                     for (Entrant entrant : Entrant.of(stage, Repository.root())) {
-                        rows.add(scoring.measure(entrant, builder.build(entrant), runs));
+                        rows.put(entrant, scoring.measure(entrant, builder.build(entrant), runs));
+                    }
+                    if (addsSeeds) {
+                        new Contest(scoring, builder, runs, rows).averageOverPartitions();
                     }
                 } finally {
                     if (!rows.isEmpty()) {
-                        done.add(Scores.OfStage.of(stage, Front.mark(rows)));
+                        done.add(Scores.OfStage.of(stage, marked(rows)));
                         print(scores(List.of(done.getLast())).body(Markup.TERMINAL));
                     }
                 }
@@ -55,6 +62,12 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
                 finish(scores(done));
             }
         }
+    }
+
+    /** An interruption can leave some rows with more seeds than others. */
+    private static List<Row> marked(Map<Entrant, Row> rows) {
+        int seeds = Row.sharedSeeds(List.copyOf(rows.values()));
+        return Front.mark(rows.values().stream().map(row -> row.onFirst(seeds)).toList());
     }
 
     private Scores scores(List<Scores.OfStage> stages) {
@@ -102,8 +115,7 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
 
     private Paper comparisons(Map<Stage, SequencedMap<Entrant, Row>> rows) {
         List<Scores.OfStage> stages = rows.entrySet().stream()
-                .map(entry -> Scores.OfStage.of(
-                        entry.getKey(), Front.mark(List.copyOf(entry.getValue().values()))))
+                .map(entry -> Scores.OfStage.of(entry.getKey(), marked(entry.getValue())))
                 .toList();
         List<Row> first = stages.getFirst().rows();
         boolean isPair = stages.size() == 1 && first.size() == 2;

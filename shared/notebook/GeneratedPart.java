@@ -47,6 +47,21 @@ record GeneratedPart(Path file, Markup markup) {
         }
     }
 
+    /** Whether the file can be read, and has a part already. */
+    boolean exists() {
+        try {
+            return Files.isRegularFile(file)
+                    && Files.size(file) <= MAX_BYTES
+                    && !new MarkedText(Files.readString(file, ISO_8859_1), "score", ISO_8859_1)
+                            .parts()
+                            .isEmpty();
+        } catch (MarkedText.Damage damage) {
+            return true; // A draft reports the damage.
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private String read() throws IOException {
         if (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES) {
             throw UserError.ofInput(file + " is not a text file of at most 16 MB. Move it away, and run this again.");

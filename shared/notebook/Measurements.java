@@ -2,6 +2,7 @@ package notebook;
 
 import bench.run.Stage;
 import bench.support.UserError;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,12 @@ import workshop.Workspace;
  * @param warnings receives a line for each damaged file of scores, which counts as missing
  */
 record Measurements(Path folder, Consumer<String> warnings) {
-    private record ScoresFile(int version, int seeds, int faultSeeds, List<Scores.OfStage> stages) {
+    private record ScoresFile(
+            int version,
+            int seeds,
+            int faultSeeds,
+            List<Scores.OfStage> stages,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Row stronger) {
         ScoresFile {
             stages = List.copyOf(stages);
             if (stages.size() != 1 || List.copyOf(stages.getFirst().rows()).isEmpty()) {
@@ -54,16 +60,25 @@ record Measurements(Path folder, Consumer<String> warnings) {
                 .orElse(List.of());
     }
 
+    /** Returns the course's design with stronger guarantees than the reference, if one is stored. */
+    Optional<Row> stronger(Stage stage) {
+        return scoresFile(stage).read(warnings).map(ScoresFile::stronger);
+    }
+
     boolean has(Stage stage) {
         return Files.exists(scoresFile(stage).file());
     }
 
-    void writeRows(Stage stage, List<Row> rows) {
+    void writeRows(Stage stage, List<Row> rows, Optional<Row> stronger) {
         String arguments = stage.runs().getFirst().arguments();
         var scores = new Scores.OfStage(stage.id(), stage.title(), arguments, rows, List.of());
         scoresFile(stage)
                 .write(new ScoresFile(
-                        StoredJson.VERSION, Scoring.QUICK.seeds(), Scoring.QUICK.faultSeeds(), List.of(scores)));
+                        StoredJson.VERSION,
+                        Scoring.QUICK.seeds(),
+                        Scoring.QUICK.faultSeeds(),
+                        List.of(scores),
+                        stronger.orElse(null)));
     }
 
     private StoredJson<ScoresFile> scoresFile(Stage stage) {

@@ -95,6 +95,7 @@ public final class Notebook {
         }
         otherPages.forEach(this::markWhatIsStale);
         reportingProblems(() -> writeUp.summary().ifPresent(readme -> print(readme.file(), readme.write(), "")));
+        reportingProblems(() -> writeUp.earlierSummaries().forEach(readme -> print(readme.file(), readme.write(), "")));
         if (exitCode == ExitCodes.PASS) {
             out.println();
             out.println("Answer the questions on each page, and run this again before you commit. Your text stays.");
@@ -156,11 +157,11 @@ public final class Notebook {
     /** Stores the figures of a stage's versions, and returns a remark on how many were measured. */
     private String measure(Versions versions, NodeBuilder builder, Runs runs) {
         Stage stage = versions.stage();
-        Row reference = reference(stage);
+        Yardsticks yardsticks = Yardsticks.of(stage, measured);
         List<Row> stored = measured.rows(stage).stream()
                 .filter(row -> row.origin() != null)
                 .toList();
-        Map<Entrant, String> fingerprints = versions.fingerprints(reference, this::leaveOut);
+        Map<Entrant, String> fingerprints = versions.fingerprints(yardsticks.reference(), this::leaveOut);
         var rows = new LinkedHashMap<Entrant, Row>();
         fingerprints.forEach((version, fingerprint) -> stored.stream()
                 .filter(row -> row.origin().fingerprint().equals(fingerprint))
@@ -175,7 +176,7 @@ public final class Notebook {
                             version,
                             fingerprints.get(version));
                     rows.put(version, version.isSource() || row.passes() ? row : earlierPass(row, stored));
-                    store(stage, reference, inOrder(fingerprints.keySet(), rows));
+                    yardsticks.storeWith(inOrder(fingerprints.keySet(), rows), measured);
                 }
             } catch (SourceProblem e) {
                 leaveOut(version, e);
@@ -187,7 +188,7 @@ public final class Notebook {
                             ? "Solve it in " + workspace.file(versions.exercise()) + " first."
                             : "Pass it in watch --bin, which records how to run your program."));
         }
-        store(stage, reference, compared(fingerprints.keySet(), rows, builder, runs));
+        storeOnSameSeeds(yardsticks, compared(fingerprints.keySet(), rows, builder, runs), builder, runs);
         return " (" + (rows.size() - reused) + " measured, " + reused + " unchanged)";
     }
 
@@ -220,19 +221,13 @@ public final class Notebook {
         return versions.stream().filter(rows::containsKey).map(rows::get).toList();
     }
 
-    private void store(Stage stage, Row reference, List<Row> versions) {
-        measured.writeRows(
-                stage, Stream.concat(Stream.of(reference), versions.stream()).toList());
-    }
-
-    /** The course has measured its solution by the same method, for the stage's chapter. */
-    private Row reference(Stage stage) {
-        Path folder = Repository.root().resolve("docs/measured/score");
-        return new Measurements(folder, this::warn)
-                .rows(stage).stream()
-                        .findFirst()
-                        .orElseThrow(() -> UserError.ofInput("the course is incomplete: " + folder
-                                + " has no scores for stage " + stage.id() + ". Install it again."));
+    private void storeOnSameSeeds(Yardsticks yardsticks, List<Row> versions, NodeBuilder builder, Runs runs) {
+        yardsticks.storeWith(versions, measured); // The next runs may be interrupted.
+        try {
+            yardsticks.onSeedsOf(versions, builder, runs).storeWith(versions, measured);
+        } catch (SourceProblem e) {
+            warn("the course's own design cannot run, so the page uses fewer seeds:\n" + e.getMessage());
+        }
     }
 
     private Row labelled(Row row, Entrant version, String fingerprint) {

@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import plot.Plot;
 import plot.SweepPlot;
+import score.Change;
+import score.Deltas;
 import score.Figure;
+import score.Guarantees;
 import score.Markup;
 import score.Row;
 import score.Scoring;
@@ -37,7 +40,7 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
         results.cautions(MARKUP).forEach(caution -> blocks.add("WARNING: " + caution + "\n"));
         blocks.add(new Findings(results).text());
         blocks.add(table());
-        blocks.add(StageResults.provenance(results.rows()) + " The reference is the course's own solution.\n");
+        blocks.add(legend());
         blocks.add(tradeOffs(plots));
         blocks.add(folded("Method, and how to repeat these figures", method(), addedFaults(), commands()));
         sweeps.forEach(sweep -> blocks.add(sweep(sweep, plots)));
@@ -68,8 +71,11 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
         var lines = new ArrayList<List<String>>();
         lines.add(line("verdict", Row::verdictCell));
         for (Figure figure : Figure.comparedIn(
-                results.withReference().stream().map(Row::cost).toList())) {
-            lines.add(line(figure.label(), row -> figure.cell(row.cost().figures())));
+                results.withYardsticks().stream().map(Row::cost).toList())) {
+            lines.add(line(figure.label(), row -> cell(row, figure)));
+        }
+        if (results.rows().stream().anyMatch(row -> !faultChanges(row).isEmpty())) {
+            lines.add(line("under added faults", this::faultChanges));
         }
         lines.add(line(
                 "seeds",
@@ -80,22 +86,49 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
         return "[%autowidth,options=\"header\"]\n" + new Grid("", header, lines).asciiDocCells();
     }
 
+    private String cell(Row row, Figure figure) {
+        String change = results.baseline(row)
+                .flatMap(before -> Change.of(figure, before.samples(), row.samples()))
+                .map(found -> found.text() + (figure.isMaximum() && found.isClaim() ? " in the average seed" : ""))
+                .map(text -> ": __" + text.replace("+", "{plus}") + "__")
+                .orElse("");
+        return row.cellAmong(results.withYardsticks(), figure) + change;
+    }
+
+    private String faultChanges(Row row) {
+        return results.baseline(row).stream()
+                .map(before -> Deltas.underFaults(before, row))
+                .flatMap(deltas -> Stream.concat(deltas.better().stream(), deltas.worse().stream()))
+                .collect(Collectors.joining("; "));
+    }
+
+    private String legend() {
+        boolean hasChanges =
+                results.rows().stream().anyMatch(row -> results.baseline(row).isPresent());
+        String stronger = results.stronger()
+                .map(row -> Guarantees.givenUp("It", results.reference(), row) + " The course's "
+                        + MARKUP.literal(row.name()) + " does not.\n")
+                .orElse("");
+        return (hasChanges ? "Italics show the change from my previous passing version.\n" : "")
+                + StageResults.provenance(results.rows()) + " The reference is the course's own solution.\n" + stronger;
+    }
+
     private List<String> line(String heading, Function<Row, String> cell) {
         return Stream.concat(
-                        Stream.of(heading), results.withReference().stream().map(cell))
+                        Stream.of(heading), results.withYardsticks().stream().map(cell))
                 .toList();
     }
 
     /** Links to the version's source. A compiled program is not in the repository. */
     private String name(Row row) {
-        boolean hasSource = row != results.reference()
+        boolean hasSource = results.rows().contains(row)
                 && SourceWatcher.isSource(Path.of(row.origin().file()));
         return hasSource ? MARKUP.link("../" + row.origin().file(), row.name()) : MARKUP.literal(row.name());
     }
 
     /** Returns nothing if no design sends messages, as in a stage with one node. */
     private String tradeOffs(PlotFiles plots) {
-        List<Row> rows = results.withReference();
+        List<Row> rows = results.withYardsticks();
         if (rows.stream().allMatch(row -> row.cost().serverMsgsPerOp().mean() == 0)) {
             return "";
         }
@@ -105,7 +138,8 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
                 ? plots.add("trade-offs", "Server messages against delay, for each version", plot.front())
                 : plots.add("trade-offs", "Server messages of each version", plot.messages());
         String legend = plot.hasTimes()
-                ? "Lower and further left is better. A dashed line joins the designs that no other beats."
+                ? "Lower and further left is better. A dashed line joins the correct designs that no other beats"
+                        + " on these axes, if there are several. Whiskers show one standard error."
                 : "Further left is better.";
         String hollow = rows.stream().allMatch(Row::isRight) ? "" : " A hollow point fails or has a warning.";
         return image + "\n" + legend + hollow + "\n";
@@ -123,7 +157,7 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
             _Server messages_ are those between nodes and stores, and an _operation_ is one request of a client.
             _Latency_ and _lag_ are the time until readers see a write, and _client wait_ is the time until a reply.
             In the table, a max is that of the worst seed, and the other figures are means.
-            A change compares the means, and the number after ± is its margin of error.
+            A change compares the means, and its brackets hold the confidence interval.
             The figures describe the code as it was when `score --notebook` last wrote this page.
             """.formatted(results.stage().runs().getFirst().arguments());
     }
@@ -133,7 +167,7 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
         if (results.stage().runs().getLast().with(List.of()).options().nodeCount() == 1) {
             return "";
         }
-        Map<List<String>, String> namesByFaults = results.withReference().stream()
+        Map<List<String>, String> namesByFaults = results.withYardsticks().stream()
                 .filter(row -> !row.failedUnder().isEmpty())
                 .collect(Collectors.groupingBy(
                         Row::failedUnder,

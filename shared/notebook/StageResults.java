@@ -11,14 +11,18 @@ import score.Markup;
 import score.Row;
 
 /**
- * What is stored about one stage, checked against the code as it is now.
+ * What is stored about one stage, checked against the code as it is now. All rows have the same seeds.
  *
  * @param rows those of the learner's versions; never empty
  * @param stale the rows whose code has changed since they were measured
  */
-record StageResults(Versions versions, Row reference, List<Row> rows, List<Row> stale) {
+record StageResults(Versions versions, Row reference, Optional<Row> stronger, List<Row> rows, List<Row> stale) {
     static Optional<StageResults> of(Versions versions, Measurements measured) {
-        List<Row> stored = measured.rows(versions.stage());
+        List<Row> all = measured.rows(versions.stage());
+        Optional<Row> stronger = all.isEmpty() ? Optional.empty() : measured.stronger(versions.stage());
+        int seeds =
+                Row.sharedSeeds(Stream.concat(all.stream(), stronger.stream()).toList());
+        List<Row> stored = all.stream().map(row -> row.onFirst(seeds)).toList();
         List<Row> rows =
                 stored.stream().skip(1).filter(row -> row.origin() != null).toList();
         if (rows.isEmpty()) {
@@ -27,15 +31,24 @@ record StageResults(Versions versions, Row reference, List<Row> rows, List<Row> 
         Row reference = stored.getFirst().with("reference", stored.getFirst().origin());
         List<Row> stale =
                 rows.stream().filter(row -> !versions.isCurrent(row, reference)).toList();
-        return Optional.of(new StageResults(versions, reference, rows, stale));
+        return Optional.of(new StageResults(versions, reference, stronger.map(row -> row.onFirst(seeds)), rows, stale));
     }
 
     Stage stage() {
         return versions.stage();
     }
 
-    List<Row> withReference() {
-        return Stream.concat(rows.stream(), Stream.of(reference)).toList();
+    List<Row> withYardsticks() {
+        return Stream.of(rows.stream(), stronger.stream(), Stream.of(reference))
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    /** Returns the nearest earlier version that passes, if this is a version that passes. */
+    Optional<Row> baseline(Row row) {
+        List<Row> passing = rows.stream().filter(Row::passes).toList();
+        int index = passing.indexOf(row);
+        return index > 0 ? Optional.of(passing.get(index - 1)) : Optional.empty();
     }
 
     /** The latest correct version wins, unless the seeds show that another sends fewer messages. */

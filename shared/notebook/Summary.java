@@ -42,6 +42,18 @@ record Summary(Workspace workspace, GeneratedPart part) {
         return new Summary(owner, own.orElse(new GeneratedPart(folder.resolve("README.adoc"), Markup.ASCIIDOC)));
     }
 
+    /** Returns the summaries that were written into other READMEs before this one took their place. */
+    List<Summary> others() {
+        return Stream.concat(readmesIn(workspace.folder()).stream(), Stream.of(WriteUp.FOLDER + "/README.adoc"))
+                .filter(name -> name.matches("(?i).*\\.(md|markdown|adoc|asciidoc)"))
+                .map(name -> new GeneratedPart(
+                        workspace.folder().resolve(name),
+                        name.matches("(?i).*doc") ? Markup.ASCIIDOC : Markup.MARKDOWN))
+                .filter(other -> !other.equals(part) && other.exists())
+                .map(other -> new Summary(workspace, other))
+                .toList();
+    }
+
     private static List<String> readmesIn(Path workspace) {
         try (Stream<Path> files = Files.list(workspace)) {
             return files.map(file -> file.getFileName().toString())
@@ -127,7 +139,10 @@ record Summary(Workspace workspace, GeneratedPart part) {
                 part.markup().literal(version.name()) + results.caveat(version),
                 version.verdictCell(),
                 messages(version),
-                messages(results.reference()),
+                messages(results.reference())
+                        + results.stronger()
+                                .map(row -> " (a durable design: " + messages(row) + ")")
+                                .orElse(""),
                 delay(version),
                 delay(results.reference()));
     }

@@ -24,6 +24,7 @@ import score.ConstantAxis;
 import score.Entrant;
 import score.Origin;
 import score.Row;
+import score.Scoring;
 import score.Sweeps;
 import workshop.KeptVersion;
 import workshop.Status;
@@ -153,7 +154,9 @@ record Versions(Workspace workspace, Stage stage) {
                 ? codeOf(program.get())
                 : codeOf(NodeSource.read(workspace.folder().resolve(path)));
         // A reference that was stored without bytes was also hashed without them.
-        String cost = Json.MAPPER.writeValueAsString(reference.cost()).replace("\"server_bytes_per_op\":null,", "");
+        String cost = Json.MAPPER
+                .writeValueAsString(reference.onFirst(Scoring.QUICK.seeds()).cost())
+                .replace("\"server_bytes_per_op\":null,", "");
         return Fingerprint.of(new NodeSource(resolve(path), code + "\n" + cost));
     }
 

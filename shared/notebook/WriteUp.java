@@ -123,11 +123,20 @@ public final class WriteUp {
      * @throws UserError if the README or a stage's scores cannot be used
      */
     public Optional<Draft> summary() {
+        return drafts(List.of(Summary.in(workspace))).stream().findFirst();
+    }
+
+    /** Returns the other READMEs that have a summary, which would otherwise go stale. */
+    public List<Draft> earlierSummaries() {
+        return drafts(Summary.in(workspace).others());
+    }
+
+    private List<Draft> drafts(List<Summary> summaries) {
         List<StageResults> all = stagesWithPage().stream()
                 .flatMap(stage -> results(stage).stream())
                 .toList();
         return all.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Summary.in(workspace).draft(all));
+                ? List.of()
+                : summaries.stream().map(summary -> summary.draft(all)).toList();
     }
 }

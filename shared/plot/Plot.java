@@ -3,16 +3,22 @@ package plot;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import score.Figure;
 import score.Front;
+import score.Interval;
 import score.Samples;
 
 /** Answers to a stage by what they cost and how long they take; the table has the same figures for who cannot see it. */
 public final class Plot {
-    private static final double LEAST_MILLIS = 1;
+    /** A whisker that spans less of its axis would hide behind its point. */
+    private static final double VISIBLE_SHARE = 0.03;
+
     private static final double LEAST_MESSAGES = 0.001;
     private static final String MESSAGES = Figure.SERVERS.label();
 
@@ -54,12 +60,11 @@ public final class Plot {
         boolean isOurs() {
             return kind == Kind.OURS;
         }
-
-        boolean isBeatenBy(Answer other, Figure time) {
-            return other.isRight() && Front.beats(other.samples, samples, List.of(Figure.SERVERS, time));
-        }
     }
 
+    private record Whisker(double x, double xend, double y, double yend, Kind kind) {}
+
+    private final TimeScale scale;
     private final String stage;
     private final boolean isOfLogs;
     private final List<Answer> answers;
@@ -72,6 +77,10 @@ public final class Plot {
         this.stage = stage;
         this.isOfLogs = scores.stream().anyMatch(score -> score.figures().containsKey(Figure.LAG));
         Figure time = isOfLogs ? Figure.LAG : Figure.P50;
+        this.scale = TimeScale.of(scores.stream()
+                .flatMap(score -> Stream.of(time, Figure.P95, Figure.MAX).map(score.figures()::get))
+                .filter(Objects::nonNull)
+                .mapToDouble(Math::rint));
         this.answers = scores.stream().map(score -> answer(score, time)).toList();
     }
 
@@ -80,15 +89,15 @@ public final class Plot {
         return answers.stream().anyMatch(Answer::isTimed);
     }
 
-    private static Answer answer(Design score, Figure time) {
+    private Answer answer(Design score, Figure time) {
         Map<Figure, Double> figures = score.figures();
         Kind ofVariant = score.isCorrect() ? Kind.RIGHT : Kind.WRONG;
         return new Answer(
                 score.name(),
                 score.isOurs() ? Kind.OURS : ofVariant,
-                Math.max(LEAST_MILLIS, figures.getOrDefault(time, Double.NaN)),
-                Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.P95, 0d)),
-                Math.max(LEAST_MILLIS, figures.getOrDefault(Figure.MAX, 0d)),
+                scale.position(Math.rint(figures.getOrDefault(time, Double.NaN))),
+                scale.position(Math.rint(figures.getOrDefault(Figure.P95, 0d))),
+                scale.position(Math.rint(figures.getOrDefault(Figure.MAX, 0d))),
                 Math.max(LEAST_MESSAGES, figures.get(Figure.SERVERS)),
                 offScale(figures.get(Figure.SERVERS)),
                 score.samples());
@@ -117,19 +126,56 @@ public final class Plot {
                 .filter(Answer::isTimed)
                 .sorted(Comparator.comparing(Answer::isOurs)) // what comes last is on top
                 .toList();
+        List<Whisker> whiskers = timed.stream().flatMap(this::whiskers).toList();
+        double[] xs = whiskers.stream()
+                .flatMapToDouble(each -> DoubleStream.of(each.x, each.xend))
+                .toArray();
+        double[] ys = whiskers.stream()
+                .flatMapToDouble(each -> DoubleStream.of(each.y, each.yend))
+                .toArray();
         var chart = new Chart(
                 "Solutions to " + stage + ": messages against " + time,
-                Chart.Axis.logarithmic(time + " (ms)", timed.stream().mapToDouble(Answer::millis)),
-                Chart.Axis.logarithmic(MESSAGES, timed.stream().mapToDouble(Answer::messages)));
-        var front = timed.stream()
-                .filter(answer -> answer.isRight()
-                        && timed.stream()
-                                .noneMatch(other -> answer.isBeatenBy(other, isOfLogs ? Figure.LAG : Figure.P50)))
+                scale.axis(time + " (ms)", xs),
+                Chart.Axis.logarithmic(MESSAGES, DoubleStream.of(ys)));
+        List<Whisker> visible = whiskers.stream()
+                .filter(each -> isVisible(each.xend / each.x, xs) || isVisible(each.yend / each.y, ys))
+                .toList();
+        if (!visible.isEmpty()) {
+            chart.add(
+                    "geom: 'segment', mapping: {x: 'x', xend: 'xend', y: 'y', yend: 'yend', color: 'kind'}, size: 0.4",
+                    visible);
+        }
+        var right = timed.stream().filter(Answer::isRight).toList();
+        var front = Front.of(right, answer -> List.of(answer.millis, answer.messages)).stream()
                 .sorted(Comparator.comparingDouble(Answer::millis).reversed())
                 .toList();
         chart.add("geom: 'step', mapping: {x: 'millis', y: 'messages'}, color: '--link', linetype: 'dashed'", front);
         chart.add("geom: 'point', mapping: {x: 'millis', y: 'messages', color: 'kind'}, size: 3.5", timed);
         return chart.svg(namesOnMessageAxis(timed));
+    }
+
+    /** Returns a whisker along each axis. It has no length if the figure has no standard error. */
+    private Stream<Whisker> whiskers(Answer answer) {
+        double x = answer.millis;
+        double y = answer.messages;
+        Interval time = answer.samples
+                .uncertainty(isOfLogs ? Figure.LAG : Figure.P50)
+                .filter(_ -> x > scale.position(0))
+                .orElse(new Interval(x, x));
+        Interval messages = answer.samples.uncertainty(Figure.SERVERS).orElse(new Interval(y, y));
+        return Stream.of(
+                new Whisker(scale.position(time.low()), scale.position(time.high()), y, y, answer.kind),
+                new Whisker(
+                        x,
+                        x,
+                        Math.max(LEAST_MESSAGES, messages.low()),
+                        Math.max(LEAST_MESSAGES, messages.high()),
+                        answer.kind));
+    }
+
+    private static boolean isVisible(double ratio, double[] axis) {
+        DoubleSummaryStatistics range = DoubleStream.of(axis).summaryStatistics();
+        return Math.log(ratio) > VISIBLE_SHARE * Math.log(range.getMax() / range.getMin());
     }
 
     /** The median as a dot, a thick line to the 95th percentile and a thin one to the slowest. */
@@ -141,7 +187,7 @@ public final class Plot {
         var times = slowestFirst.stream().flatMapToDouble(answer -> DoubleStream.of(answer.millis, answer.slowest));
         var chart = new Chart(
                 "Solutions to " + stage + ": latency",
-                Chart.Axis.logarithmic("latency (ms): dot = median, thick line = p95, thin line = max", times),
+                scale.axis("latency (ms): dot = median, thick line = p95, thin line = max", times.toArray()),
                 new Chart.Axis("", "breaks: []"));
         var line = "geom: 'segment', mapping: {x: 'millis', xend: '%s', y: 'name', yend: 'name', color: 'kind'}, size:"
                 + " %s";

@@ -7,17 +7,18 @@ import java.util.Optional;
 /**
  * How the mean of one figure differs between two nodes that ran on the same seeds.
  *
- * @param error half the width of the confidence interval around {@code after - before}
+ * @param interval the confidence interval for {@code after}, with {@code before} taken as exact
+ * @param hasWideGap whether all seeds of one node are far below all seeds of the other
  */
-public record Change(Figure figure, double before, double after, double error, int seeds) {
+public record Change(Figure figure, double before, double after, Interval interval, boolean hasWideGap, int seeds) {
     /** A smaller share of the figure is not worth a claim, even if it is certain. */
     private static final double MIN_CHANGE = 0.02;
 
     /** Two nodes are about the same if the interval rules out a larger share. */
     private static final double TOLERANCE = 0.05;
 
-    /** Beyond this ratio, "262 times" reads better than a percentage. */
-    private static final int MAX_RATIO_IN_PERCENT = 10;
+    /** From this ratio on, "16x lower" reads better than a percentage. */
+    private static final int MAX_RATIO_IN_PERCENT = 3;
 
     /** What the seeds have shown. */
     public enum Direction {
@@ -42,8 +43,15 @@ public record Change(Figure figure, double before, double after, double error, i
         int seeds = Math.min(before.seeds(), after.seeds());
         List<Double> first = before.values(figure).subList(0, seeds);
         List<Double> second = after.values(figure).subList(0, seeds);
-        double error = Evidence.marginOfError(first, second);
-        return Optional.of(new Change(figure, Evidence.mean(first), Evidence.mean(second), error, seeds));
+        double from = Evidence.mean(first);
+        double to = Evidence.mean(second);
+        boolean changesByFactors = figure != Figure.OK && Math.max(from, to) >= figure.resolution();
+        Interval interval = changesByFactors ? Evidence.ofRatio(first, second) : Evidence.ofDifference(first, second);
+        if (figure == Figure.OK && Double.isFinite(interval.high())) {
+            interval = new Interval(interval.low(), Math.min(100, interval.high()));
+        }
+        boolean hasWideGap = Evidence.isFarBelow(first, second) || Evidence.isFarBelow(second, first);
+        return Optional.of(new Change(figure, from, to, interval, hasWideGap, seeds));
     }
 
     /** Whether the seeds show that {@code after} is better in this figure. */
@@ -55,10 +63,11 @@ public record Change(Figure figure, double before, double after, double error, i
 
     public Direction direction() {
         double size = Math.abs(after - before);
-        if (size > error && size >= threshold(MIN_CHANGE)) {
+        if ((hasWideGap || !interval.contains(before)) && size >= threshold(MIN_CHANGE)) {
             return looksBetter() ? Direction.BETTER : Direction.WORSE;
         }
-        return size + error <= threshold(TOLERANCE) ? Direction.SAME : Direction.UNKNOWN;
+        double largestPossible = Math.max(interval.high() - before, before - interval.low());
+        return largestPossible <= threshold(TOLERANCE) ? Direction.SAME : Direction.UNKNOWN;
     }
 
     /** A drop from 100 % to 99 % matters, so availability is measured against the operations that failed. */
@@ -67,11 +76,11 @@ public record Change(Figure figure, double before, double after, double error, i
     }
 
     /** Whether the mean has improved, which may be noise. */
-    boolean looksBetter() {
+    private boolean looksBetter() {
         return figure.isMoreBetter() ? after > before : after < before;
     }
 
-    boolean isClaim() {
+    public boolean isClaim() {
         return direction() == Direction.BETTER || direction() == Direction.WORSE;
     }
 
@@ -84,16 +93,42 @@ public record Change(Figure figure, double before, double after, double error, i
         };
     }
 
-    /** Returns the change with its interval: "-28 % ± 3", "262 times ± 9" or, from zero, "+40 ± 2". */
-    public String amount() {
-        if (before == 0) {
-            return "+" + figure.format(after) + " ± " + figure.format(error);
+    /** Returns a claimed change with its interval, such as "-28 % (-31 to -25)" or "16x lower (12 to 21)". */
+    private String amount() {
+        if (before == 0 || after == 0) {
+            return before == 0 ? "up from 0" : "down to 0";
         }
-        if (after > MAX_RATIO_IN_PERCENT * before) {
-            return String.format(Locale.ROOT, "%.0f times ± %.0f", after / before, error / before);
+        if (ratio(after) < MAX_RATIO_IN_PERCENT) {
+            return percent(after) + " % (" + percentRange() + ")";
         }
-        double percent = 100 * (after - before) / before;
-        String format = Math.abs(percent) < 10 && error < before / 10 ? "%+.1f %% ± %.1f" : "%+.0f %% ± %.0f";
-        return String.format(Locale.ROOT, format, percent, 100 * error / before);
+        String size = factor(ratio(after)) + (after < before ? "x lower" : "x higher");
+        if (interval.contains(before)) {
+            return "about " + size;
+        }
+        double least = Math.min(ratio(interval.low()), ratio(interval.high()));
+        double most = Math.max(ratio(interval.low()), ratio(interval.high()));
+        return size + " (" + factor(least) + (Double.isFinite(most) ? " to " + factor(most) : " or more") + ")";
+    }
+
+    /** Returns what the seeds leave open, such as "-12 to +30 %", unless that is nearly anything. */
+    Optional<String> openRange() {
+        return interval.high() < MAX_RATIO_IN_PERCENT * before ? Optional.of(percentRange() + " %") : Optional.empty();
+    }
+
+    private double ratio(double value) {
+        return Math.max(value / before, before / value);
+    }
+
+    private static String factor(double ratio) {
+        return String.format(Locale.ROOT, ratio < 10 ? "%.1f" : "%.0f", ratio);
+    }
+
+    private String percentRange() {
+        return percent(interval.low()) + " to " + percent(interval.high());
+    }
+
+    private String percent(double value) {
+        double percent = 100 * (value - before) / before;
+        return String.format(Locale.ROOT, Math.abs(percent) < 2 ? "%+.1f" : "%+.0f", percent);
     }
 }

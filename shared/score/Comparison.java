@@ -77,11 +77,11 @@ public record Comparison(List<Row> versions, Markup markup) {
         return Markup.join(tables);
     }
 
-    private static Grid grid(String title, List<Row> nodes, Function<Row, String> nameCell) {
+    private Grid grid(String title, List<Row> nodes, Function<Row, String> nameCell) {
         var lines = new ArrayList<List<String>>();
         lines.add(line("verdict", nodes, Comparison::verdict));
         for (Figure figure : Figure.comparedIn(nodes.stream().map(Row::cost).toList())) {
-            lines.add(line(figure.label(), nodes, row -> figure.cell(row.cost().figures())));
+            lines.add(line(figure.label(), nodes, row -> row.cellAmong(versions, figure)));
         }
         lines.add(line("faults survived", nodes, Comparison::faultsSurvived));
         lines.add(line("seeds", nodes, row -> String.valueOf(row.samples().seeds())));
@@ -131,12 +131,11 @@ public record Comparison(List<Row> versions, Markup markup) {
 
     /** Says how the figures were measured. */
     public static String method() {
-        return "Figures are from the stage's first official run. A max is that of the worst seed. The number after ±"
-                + " is the margin of error: a change within it may be noise. \"About the same\" rules out a change that"
-                + " matters. Where the seeds cannot tell, try more with --seeds or --fault-seeds."
-                + " Each fault is added to the stage's last"
-                + " run, and counts only if it had an effect. Added faults do not change the verdict. To try one, give"
-                + " check an option such as --faults crash.";
+        return "Figures are from the stage's first official run. A max is that of the worst seed. Brackets hold the"
+            + " confidence interval of a change. \"About the same\" rules out a change that matters. Where the seeds"
+            + " cannot tell, try more with --seeds or --fault-seeds. Each fault is added to the stage's last run, and"
+            + " counts only if it had an effect. Added faults do not change the verdict. To try one, give check an"
+            + " option such as --faults crash.";
     }
 
     static String seedCount(int seeds) {

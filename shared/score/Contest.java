@@ -5,13 +5,17 @@ import bench.check.CheckResult;
 import bench.check.StopRule;
 import bench.check.Subject;
 import bench.run.Trial;
+import bench.run.Verdict;
 import bench.source.SourceProblem;
+import bench.workload.Options;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import sim.fault.Fault;
 
 /** Adds runs to the rows of one stage, until each passing node can be compared with the one before it. */
@@ -24,6 +28,15 @@ public final class Contest {
 
     /** With fewer failures in that many seeds, the remaining seeds would hardly show a difference. */
     private static final int PROMISING_FAILURES = 4;
+
+    /** The seeds of a run whose partitions decide its cost, unless it is small enough to get those of the last look. */
+    private static final int SEEDS_WITH_PARTITIONS = 10;
+
+    /** Operations times nodes. */
+    private static final int SMALL_RUN_SIZE = 3_000;
+
+    /** A figure is steady if its standard error is at most this share of its mean. */
+    private static final double STEADY = 0.02;
 
     private final Scoring scoring;
     private final NodeBuilder builder;
@@ -58,15 +71,48 @@ public final class Contest {
 
     /** Gives all nodes the same number of seeds. Stored seeds save runs, but do not change where this stops. */
     public void settleFigures() throws SourceProblem {
+        boolean hasProcesses = rows.values().stream().anyMatch(row -> row.passes() && row.ranAsProcesses());
+        int most = hasProcesses ? Evidence.LOOKS.getFirst() : Evidence.LOOKS.getLast();
+        int least = seedsForPartitions();
         for (int seeds : Evidence.LOOKS) {
             for (Entrant entrant : contenders()) {
                 extend(entrant, seeds);
             }
-            if (seeds == Evidence.LOOKS.getLast() || pairs().stream().allMatch(pair -> isSettledAt(seeds, pair))) {
-                contenders()
-                        .forEach(entrant -> rows.put(entrant, rows.get(entrant).with(samples(entrant, seeds))));
+            if (seeds == most || (seeds >= least && pairs().stream().allMatch(pair -> isSettledAt(seeds, pair)))) {
+                shareSeeds(seeds);
                 return;
             }
+        }
+    }
+
+    /** Gives all nodes more seeds, if partitions decide what any of them costs. */
+    public void averageOverPartitions() throws SourceProblem {
+        shareSeeds(Math.max(scoring.seeds(), seedsForPartitions()));
+    }
+
+    private int seedsForPartitions() {
+        for (Entrant entrant : contenders()) {
+            Options run = Judged.trials(entrant).getFirst().options();
+            Samples first = samples(entrant, Evidence.LOOKS.getFirst());
+            boolean varies = Stream.of(Figure.SERVERS, Figure.WAIT)
+                    .map(first::values)
+                    .anyMatch(values -> Evidence.standardError(values) > STEADY * Evidence.mean(values));
+            if (run.partition() && varies) {
+                double size = run.rate() * run.timeLimit().toSeconds() * run.nodeCount();
+                return size <= SMALL_RUN_SIZE ? Evidence.LOOKS.getLast() : SEEDS_WITH_PARTITIONS;
+            }
+        }
+        return 0;
+    }
+
+    /** Gives every simulated node this many seeds, unless its failure ends the runs. */
+    public void shareSeeds(int seeds) throws SourceProblem {
+        for (Entrant entrant : List.copyOf(rows.keySet())) {
+            Row row = rows.get(entrant);
+            if (!row.ranAsProcesses() && !row.problem().equals("node failure")) {
+                extend(entrant, seeds);
+            }
+            rows.put(entrant, rows.get(entrant).onFirst(seeds));
         }
     }
 
@@ -92,7 +138,9 @@ public final class Contest {
         if (done < seeds) {
             Trial trial = Judged.trials(entrant).getFirst();
             CheckResult more = runs.runUnderBar(entrant.name(), Runs.request(subject(entrant), trial, done, seeds));
-            rows.put(entrant, row.followedBy(more));
+            Row longer = row.followedBy(more);
+            boolean failsWithPartitions = trial.options().partition() && more.verdict() == Verdict.FAIL;
+            rows.put(entrant, failsWithPartitions ? longer.knownToFailUnder(Set.of(Fault.PARTITION)) : longer);
         }
     }
 

@@ -1,10 +1,12 @@
 package score;
 
+import bench.run.Durability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import sim.fault.Fault;
 
 /**
  * How one node differs from another. The lists of phrases are empty unless both pass, because the figures of a node
@@ -25,7 +27,23 @@ public record Deltas(
         List<String> unknown,
         List<String> unknownFaults) {
     public static Deltas between(Row before, Row after) {
-        var deltas = new Deltas(
+        Deltas deltas = withoutPhrases(before, after);
+        if (before.passes() && after.passes()) {
+            Change.between(before.samples(), after.samples()).forEach(deltas::add);
+            deltas.addFaultTolerance(before, after);
+        }
+        return deltas;
+    }
+
+    /** Has only the phrases about faults and durability. */
+    public static Deltas underFaults(Row before, Row after) {
+        Deltas deltas = withoutPhrases(before, after);
+        deltas.addFaultTolerance(before, after);
+        return deltas;
+    }
+
+    private static Deltas withoutPhrases(Row before, Row after) {
+        return new Deltas(
                 after.name(),
                 before.name(),
                 percent(before, after),
@@ -34,11 +52,6 @@ public record Deltas(
                 new ArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>());
-        if (before.passes() && after.passes()) {
-            Change.between(before.samples(), after.samples()).forEach(deltas::add);
-            deltas.addFaultTolerance(before, after);
-        }
-        return deltas;
     }
 
     private static Map<String, Double> percent(Row first, Row second) {
@@ -74,25 +87,30 @@ public record Deltas(
             case BETTER -> better.add(phrase(change));
             case WORSE -> worse.add(phrase(change));
             case SAME -> same.add(name);
-            case UNKNOWN -> unknown.add(Double.isFinite(change.error()) ? name + " (" + change.amount() + ")" : name);
+            case UNKNOWN ->
+                unknown.add(name
+                        + change.openRange().map(range -> " (" + range + ")").orElse(""));
         }
     }
 
+    /** Tables show a max of the worst seed, so its mean would be a second value for that figure. */
     private static String phrase(Change change) {
         Figure figure = change.figure();
-        return "%s from %s to %s%s (%s)"
-                .formatted(
-                        figure.label(),
-                        figure.format(change.before()),
-                        figure.format(change.after()),
-                        figure.isMaximum() ? " on average" : "",
-                        change.amount());
+        String values = figure.isMaximum()
+                ? "of the average seed"
+                : "from " + figure.format(change.before()) + " to " + figure.format(change.after());
+        return figure.label() + " " + values + ": " + change.text();
     }
 
     private void addFaultTolerance(Row before, Row after) {
         before.failsUnlike(after).forEach(fault -> addFault(fault, before.tally(fault), after.tally(fault)));
         after.failsUnlike(before).forEach(fault -> addFault(fault, before.tally(fault), after.tally(fault)));
-        if (before.durability() != null && after.durability() != null && before.durability() != after.durability()) {
+        boolean isRefuted =
+                after.durability() != Durability.NONE && after.failedUnder().contains(Fault.CRASH.word());
+        if (!isRefuted
+                && before.durability() != null
+                && after.durability() != null
+                && before.durability() != after.durability()) {
             List<String> phrases = after.durability().compareTo(before.durability()) > 0 ? better : worse;
             phrases.add(
                     switch (after.durability()) {

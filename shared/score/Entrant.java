@@ -1,17 +1,23 @@
 package score;
 
 import bench.check.Target;
+import bench.checker.Anomaly;
 import bench.run.Stage;
+import bench.run.Verdict;
 import bench.source.SourceProblem;
 import bench.support.UserError;
+import bench.workload.Options;
 import gallery.Exhibit;
 import gallery.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import sim.fault.Fault;
 
 /**
  * A node to measure: a stage's solution, one of its variants, or a user's file or program.
@@ -27,9 +33,11 @@ public record Entrant(String name, Stage stage, Path file, Optional<Header> head
      * @param knownProblem a bug that few seeds show, such as "lost within 25 seeds", or an empty string
      * @param flaw what its chapter calls its bug, such as "split brain", or an empty string
      * @param survives the faults that it claims to survive; empty if it makes no such claim
+     * @param brokenBy the faults in the runs that show it failing
      */
-    public record Header(String idea, String source, String knownProblem, String flaw, List<String> survives) {
-        static final Header NONE = new Header("", "", "", "", List.of());
+    public record Header(
+            String idea, String source, String knownProblem, String flaw, List<String> survives, Set<Fault> brokenBy) {
+        static final Header NONE = new Header("", "", "", "", List.of(), Set.of());
 
         /** Falls back on the name of the anomaly, without the words on which runs showed it. */
         String flawOr(String problem) {
@@ -56,11 +64,32 @@ public record Entrant(String name, Stage stage, Path file, Optional<Header> head
         var entrants = new ArrayList<>(List.of(solution(stage, root)));
         for (Variant variant : Variant.of(stage, root)) {
             var header = new Header(
-                    variant.idea(), variant.source(), knownProblem(variant), flaw(variant, root), variant.survives());
+                    variant.idea(),
+                    variant.source(),
+                    knownProblem(variant),
+                    flaw(variant, root),
+                    variant.survives(),
+                    brokenBy(variant));
             entrants.add(
                     new Entrant(variant.toString().replace(".java", ""), stage, variant.file(), Optional.of(header)));
         }
         return entrants;
+    }
+
+    /** A run's partitions get the blame only if it has no other fault. A run with stricter rules does not count. */
+    private static Set<Fault> brokenBy(Variant variant) {
+        Options official = variant.stage().runs().getFirst().with(List.of()).options();
+        Set<Fault> faults = EnumSet.noneOf(Fault.class);
+        for (Exhibit exhibit : variant.exhibits()) {
+            Options run = Exhibit.trials(exhibit.run()).getFirst().options();
+            boolean fails = exhibit.claims().stream()
+                    .anyMatch(claim -> claim.severity() == Anomaly.Severity.FAILS
+                            && !claim.anomaly().equals(Verdict.VACUOUS.word()));
+            if (fails && run.consistencyModels().equals(official.consistencyModels())) {
+                faults.addAll(run.faults().isEmpty() && run.partition() ? Set.of(Fault.PARTITION) : run.faults());
+            }
+        }
+        return faults;
     }
 
     /** Reads a chapter's attribute such as {@code :wrong-in-turn: half a transaction}. */

@@ -1,5 +1,6 @@
 package score;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.commons.statistics.distribution.HypergeometricDistribution;
@@ -20,35 +21,65 @@ final class Evidence {
 
     private static final double RISK_PER_LOOK = 0.05 / (LOOKS.size() * MAX_FIGURES);
 
-    /** The standard error, as a share of the mean, below which it is safe to divide by that mean. */
-    private static final double PRECISE_BASELINE = 0.05;
+    /** Chance hardly ever puts a gap of this factor between all seeds of one node and all seeds of its equal. */
+    private static final double WIDE_GAP = 10;
 
     private Evidence() {}
 
     /**
-     * Returns half the width of Student's confidence interval for the change between paired values. It is infinite if
-     * there are too few.
+     * Returns the confidence interval for the mean of {@code after}, relative to that of {@code before}.
      *
-     * <p>A seed with more writes costs both nodes more, in proportion. The ratio estimator of survey sampling removes
-     * that noise, but it needs a precise baseline. Without one, this is the interval of the paired t-test.
+     * <p>Costs change by factors, so this is Student's interval for the logarithm of the ratio of the means. Its
+     * standard error is the jackknife's, which leaves out each seed in turn, so one extreme seed proves nothing.
+     * Where zeros leave no ratio, it is the interval {@link #ofDifference}.
      */
-    static double marginOfError(List<Double> before, List<Double> after) {
-        int count = before.size();
-        if (count < LOOKS.getFirst()) {
+    static Interval ofRatio(List<Double> before, List<Double> after) {
+        List<Double> logRatios = IntStream.range(0, before.size())
+                .filter(seed -> before.get(seed) > 0 || after.get(seed) > 0)
+                .mapToObj(seed -> Math.log(sumWithout(seed, after) / sumWithout(seed, before)))
+                .toList();
+        if (logRatios.size() < LOOKS.getFirst() || !logRatios.stream().allMatch(Double::isFinite)) {
+            return ofDifference(before, after);
+        }
+        double factor = Math.exp((logRatios.size() - 1) * marginOfError(logRatios));
+        return new Interval(mean(after) / factor, mean(after) * factor);
+    }
+
+    /** As {@link #ofRatio}, by the paired t-test. It has no upper end if there are too few seeds. */
+    static Interval ofDifference(List<Double> before, List<Double> after) {
+        List<Double> differences = IntStream.range(0, before.size())
+                .mapToObj(seed -> after.get(seed) - before.get(seed))
+                .toList();
+        return Interval.around(mean(after), marginOfError(differences));
+    }
+
+    /** Whether a wide gap shows which is lower, even if the seeds vary too much to show by how much. */
+    static boolean isFarBelow(List<Double> lower, List<Double> higher) {
+        return lower.size() >= LOOKS.getFirst()
+                && Collections.min(lower) > 0
+                && WIDE_GAP * Collections.max(lower) <= Collections.min(higher);
+    }
+
+    private static double sumWithout(int omitted, List<Double> values) {
+        return IntStream.range(0, values.size())
+                .filter(seed -> seed != omitted)
+                .mapToDouble(values::get)
+                .sum();
+    }
+
+    private static double marginOfError(List<Double> values) {
+        if (values.size() < LOOKS.getFirst()) {
             return Double.POSITIVE_INFINITY;
         }
-        double ratio = standardError(before) < PRECISE_BASELINE * mean(before) ? mean(after) / mean(before) : 1;
-        List<Double> residuals = IntStream.range(0, count)
-                .mapToObj(i -> after.get(i) - ratio * before.get(i))
-                .toList();
-        return standardError(residuals) * TDistribution.of(count - 1).inverseSurvivalProbability(RISK_PER_LOOK / 2);
+        return standardError(values)
+                * TDistribution.of(values.size() - 1).inverseSurvivalProbability(RISK_PER_LOOK / 2);
     }
 
     static double mean(List<Double> values) {
         return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
     }
 
-    private static double standardError(List<Double> values) {
+    static double standardError(List<Double> values) {
         double mean = mean(values);
         double squares = values.stream()
                 .mapToDouble(value -> (value - mean) * (value - mean))

@@ -73,7 +73,7 @@ public enum Figure {
     }
 
     /** Whether a table shows the worst seed, and not the mean. */
-    boolean isMaximum() {
+    public boolean isMaximum() {
         return this == MAX || this == LAG;
     }
 

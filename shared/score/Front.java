@@ -1,42 +1,51 @@
 package score;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import sim.fault.Fault;
 
 /** The Pareto front: the correct designs that no other correct design beats. */
 public final class Front {
     private Front() {}
 
-    /** Returns the same rows, with those on the front marked. */
-    public static List<Row> mark(List<Row> rows) {
-        return rows.stream()
-                .map(row -> row.isRight() && rows.stream().noneMatch(other -> beats(other, row)) ? row.onFront() : row)
+    /**
+     * Returns the designs for which no other is as low in every cost, and lower in one.
+     *
+     * @param costs returns the same kinds of cost for each design
+     */
+    public static <T> List<T> of(List<T> designs, Function<T, List<Double>> costs) {
+        List<List<Double>> all = designs.stream().map(costs).toList();
+        return designs.stream()
+                .filter(design -> all.stream().noneMatch(other -> beats(other, costs.apply(design))))
                 .toList();
     }
 
-    /** Whether the seeds show that a design is better in one of these figures, and it seems no worse in the others. */
-    public static boolean beats(Samples one, Samples other, List<Figure> figures) {
-        return seemsNoWorse(one, other, figures)
-                && figures.stream().anyMatch(figure -> Change.improves(figure, other, one));
+    private static boolean beats(List<Double> one, List<Double> other) {
+        return !one.equals(other) && IntStream.range(0, one.size()).allMatch(i -> one.get(i) <= other.get(i));
     }
 
-    /** A fault that was seen to break only one design can keep the other on the front, but takes none off it. */
-    private static boolean beats(Row one, Row other) {
-        int durability = Integer.compare(durability(one), durability(other));
-        if (!one.isRight() || durability < 0 || !other.failedUnder().containsAll(one.failedUnder())) {
-            return false;
+    /** Returns the same rows, with those on the front marked. */
+    public static List<Row> mark(List<Row> rows) {
+        List<Row> front = of(rows.stream().filter(Row::isRight).toList(), Front::costs);
+        return rows.stream()
+                .map(row -> front.contains(row) ? row.onFront() : row)
+                .toList();
+    }
+
+    /** The figures count as they are printed, so that a reader can check the mark. */
+    private static List<Double> costs(Row row) {
+        var costs = new ArrayList<Double>();
+        Map<Figure, Double> figures = row.cost().figures();
+        for (Figure figure : Figure.COMPARED) {
+            String cell = row.samples().withoutNoise(figure, figure.cell(figures));
+            double value = cell.isEmpty() ? 0 : Double.parseDouble(cell);
+            costs.add(figure.isMoreBetter() ? -value : value);
         }
-        return durability > 0
-                ? seemsNoWorse(one.samples(), other.samples(), Figure.COMPARED)
-                : beats(one.samples(), other.samples(), Figure.COMPARED);
-    }
-
-    private static boolean seemsNoWorse(Samples one, Samples other, List<Figure> figures) {
-        return figures.stream()
-                .flatMap(figure -> Change.of(figure, other, one).stream())
-                .allMatch(change -> change.looksBetter() || change.direction() == Change.Direction.SAME);
-    }
-
-    private static int durability(Row row) {
-        return row.durability() == null ? 0 : row.durability().ordinal();
+        costs.add((double) -row.durabilityRank());
+        Fault.words().forEach(fault -> costs.add(row.failedUnder().contains(fault) ? 1.0 : 0.0));
+        return costs;
     }
 }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import sim.fault.Fault;
@@ -74,6 +75,30 @@ public record Row(
         return origin == null ? Samples.NONE : origin.bySeed();
     }
 
+    /** Returns the number of seeds that all passing rows have, or 0 if none has any. */
+    public static int sharedSeeds(List<Row> rows) {
+        return rows.stream()
+                .filter(Row::passes)
+                .mapToInt(row -> row.samples().seeds())
+                .filter(seeds -> seeds > 0)
+                .min()
+                .orElse(0);
+    }
+
+    /** Returns the row with the figures of at most this many seeds, or of all for 0. */
+    public Row onFirst(int seeds) {
+        return seeds > 0 && seeds < samples().seeds() ? with(samples().first(seeds)) : this;
+    }
+
+    /** Returns a rounded figure, or nothing if a failure kept this row from the seeds that the table shares. */
+    public String cellAmong(List<Row> table, Figure figure) {
+        return !passes() && samples().seeds() < sharedSeeds(table) ? "" : figure.cell(cost.figures());
+    }
+
+    int durabilityRank() {
+        return durability == null ? 0 : durability.ordinal();
+    }
+
     /** Returns the faults that broke this node, and that the other survived. */
     List<String> failsUnlike(Row other) {
         return failedUnder.stream().filter(other.survived::contains).toList();
@@ -90,7 +115,7 @@ public record Row(
     /** Adds further seeds of the measured run. What they find counts for the verdict too. */
     Row followedBy(CheckResult more) {
         boolean fails = more.verdict() == Verdict.FAIL;
-        String newProblem = fails || problem.isEmpty() ? problemOf(more.anomalies()) : problem;
+        String newProblem = (fails && passes()) || problem.isEmpty() ? problemOf(more.anomalies()) : problem;
         return copy(name, fails ? Verdict.FAIL.word() : verdict, newProblem, cost, isOnFront, origin)
                 .with(samples().followedBy(more.measured()));
     }
@@ -106,8 +131,24 @@ public record Row(
     Row with(Fault fault, Tally tally) {
         var tallies = new TreeMap<>(contested);
         tallies.put(fault.word(), tally);
-        List<String> harmful = Fault.STANDARD.stream()
-                .filter(each -> failedUnder.contains(each.word()) || (each == fault && tally.failed() > 0))
+        return failingUnder(tally.failed() > 0 ? Set.of(fault) : Set.of(), tallies, durability);
+    }
+
+    /**
+     * Adds what other runs have shown. The experiment on durability tries only one
+     * moment, so a run that a crash breaks overrules it.
+     */
+    Row knownToFailUnder(Set<Fault> faults) {
+        if (survived.isEmpty() && failedUnder.isEmpty()) {
+            return this; // It fails without added faults, so none were tried.
+        }
+        boolean crashBreaksIt = faults.contains(Fault.CRASH) || failedUnder.contains(Fault.CRASH.word());
+        return failingUnder(faults, contested, crashBreaksIt && durability != null ? Durability.NONE : durability);
+    }
+
+    private Row failingUnder(Set<Fault> faults, Map<String, Tally> tallies, Durability newDurability) {
+        List<String> harmful = Stream.of(Fault.values())
+                .filter(each -> failedUnder.contains(each.word()) || faults.contains(each))
                 .map(Fault::word)
                 .toList();
         List<String> harmless =
@@ -122,9 +163,9 @@ public record Row(
                 cost,
                 harmless,
                 harmful,
-                unseen,
+                unseen.stream().filter(word -> !harmful.contains(word)).toList(),
                 tallies,
-                durability,
+                newDurability,
                 codeLines,
                 boundPerOp,
                 isOnFront,

@@ -4,18 +4,24 @@ import bench.checker.Findings;
 import bench.run.Outcome;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** The figures of one node in each seed of one run. All nodes get the same seeds, in the same order. */
 public final class Samples {
     public static final Samples NONE = new Samples(Map.of());
+
+    /** Fewer seeds say too little about their own standard error. */
+    private static final int SEEDS_FOR_ROUNDING = 10;
 
     private final Map<String, List<Double>> byKey = new TreeMap<>();
 
@@ -90,6 +96,32 @@ public final class Samples {
 
     DoubleSummaryStatistics summary(Figure figure) {
         return values(figure).stream().mapToDouble(Double::doubleValue).summaryStatistics();
+    }
+
+    /** Returns one standard error on each side of a figure's mean. A maximum has none, and nor has a single seed. */
+    public Optional<Interval> uncertainty(Figure figure) {
+        List<Double> values = values(figure);
+        return figure.isMaximum() || values.size() < 2
+                ? Optional.empty()
+                : Optional.of(Interval.around(Evidence.mean(values), Evidence.standardError(values)));
+    }
+
+    /** Drops the digits of a figure's cell that lie below its standard error, but keeps at least two. */
+    public String withoutNoise(Figure figure, String cell) {
+        List<Double> values = values(figure);
+        if (cell.isEmpty()
+                || figure.isMaximum()
+                || values.size() < SEEDS_FOR_ROUNDING
+                || Evidence.standardError(values) == 0) {
+            return cell;
+        }
+        double mean = Evidence.mean(values);
+        int decimals = (int) -Math.floor(Math.log10(Math.min(Evidence.standardError(values), mean / 10)));
+        return decimals >= new BigDecimal(cell).scale()
+                ? cell
+                : BigDecimal.valueOf(mean)
+                        .setScale(decimals, RoundingMode.HALF_UP)
+                        .toPlainString();
     }
 
     /** Returns the mean number of operations that succeeded. */

@@ -47,10 +47,12 @@ public record Scores(
             figures.add(Figure.OPS);
             var header = new ArrayList<>(List.of("design"));
             figures.forEach(figure -> header.add(figure.label()));
+            header.add("seeds");
             var lines = new ArrayList<List<String>>();
             for (Row row : rows) {
                 var cells = new ArrayList<>(List.of(row.name()));
-                figures.forEach(figure -> cells.add(figure.cell(row.cost().figures())));
+                figures.forEach(figure -> cells.add(row.samples().withoutNoise(figure, row.cellAmong(rows, figure))));
+                cells.add(String.valueOf(row.samples().seeds()));
                 lines.add(cells);
             }
             return new Grid(stage + ": " + title, header, lines);
@@ -106,14 +108,14 @@ public record Scores(
     @Override
     public String legend() {
         return """
-            Each official run uses %d seeds. Each fault is added to the stage's last run, with up to %d seeds.
+            Each official run uses %d seeds or more. Each fault is added to the stage's last run, with up to %d seeds.
             Figures are from the first run. To learn whether two designs really differ, name them with --compare.
-            Fails under: the faults that broke the solution in these seeds; empty if none were injected.
+            Fails under: the faults that broke the solution here or in its header's runs; empty if none were injected.
             Durable: whether an acknowledged write survives a crash of its node (one crash) or of all nodes (all crash).
             Lines: lines of code, without imports and comments.
             x bound: server messages as a multiple of the lower bound, where one is known.
-            Pareto: * marks a correct design, unless another is shown to be better in a figure or in durability, and \
-            seems no worse in the rest or under faults.\
+            Pareto: * marks a correct design, unless another is as good in every figure, in durability and under \
+            faults, and better in one of them.\
             """.formatted(seeds, faultSeeds);
     }
 }

@@ -3,6 +3,7 @@ package score;
 import bench.check.StopRule;
 import bench.check.Subject;
 import bench.run.Durability;
+import bench.run.Excuse;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -10,8 +11,10 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Options;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import sim.fault.Fault;
 
 /**
@@ -34,6 +37,10 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
     /** The sizes of all quick runs under one fault, summed: two seeds of a large run, and more of a small one. */
     private static final double QUICK_FAULT_BUDGET = 2 * QUICK_RUN_SIZE;
 
+    /** A majority hides what one node forgets, unless crashes follow each other closely. */
+    private static final List<String> FREQUENT_CRASHES =
+            List.of("--nemesis", "kill,partition", "--nemesis-interval", "0.2", "--time-limit", "10", "--rate", "20");
+
     /** @throws Runs.Stopped if {@code runs} is stopped */
     public Row measure(Entrant entrant, Subject subject, Runs runs) throws SourceProblem {
         Trial first = entrant.stage().runs().getFirst().with(List.of());
@@ -49,7 +56,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
                     judged.verdict() == Verdict.PASS && judged.problem().isEmpty();
             String problem = looksCorrect ? header.knownProblem() : judged.problem();
             Samples samples = Samples.of(judged.measured());
-            return new Row(
+            var row = new Row(
                     entrant.name(),
                     header.idea(),
                     header.source(),
@@ -68,7 +75,22 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
                     Bound.serverMessagesPerOp(first.options(), first.limits()),
                     false,
                     Origin.of(entrant, !isSimulated, samples));
+            return withKnownFailures(row, entrant);
         }
+    }
+
+    /**
+     * Random faults can miss what the header's runs or the experiment on durability have shown. Only the consistency
+     * models of transactions allow a store to forget a write.
+     */
+    static Row withKnownFailures(Row row, Entrant entrant) {
+        var faults = new HashSet<>(entrant.header().orElse(Entrant.Header.NONE).brokenBy());
+        boolean mayForget =
+                Judged.trials(entrant).getFirst().options().workload().startsWith("txn");
+        if (row.durability() == Durability.NONE && !mayForget) {
+            faults.add(Fault.CRASH);
+        }
+        return entrant.isUsers() && faults.isEmpty() ? row : row.knownToFailUnder(faults);
     }
 
     private static List<String> faultsWith(Verdict verdict, Map<Fault, Verdict> faults) {
@@ -101,6 +123,11 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
                 verdict = verdict(subject, last.with(List.of("--faults", fault.word())), faultSeeds, runs);
             }
             verdicts.put(fault, verdict);
+        }
+        if (entrant.stage().excuse().equals(Optional.of(Excuse.NO_DISK))
+                && verdicts.get(Fault.CRASH) != Verdict.FAIL
+                && verdict(subject, last.with(FREQUENT_CRASHES), 2 * faultSeeds, runs) == Verdict.FAIL) {
+            verdicts.put(Fault.CRASH, Verdict.FAIL);
         }
         // The stage's own partitions are longer than the fault's, so failing those counts.
         if (last.with(List.of()).options().partition()

@@ -9,6 +9,7 @@ import static testing.Texts.assertContains;
 import bench.check.Subject;
 import bench.run.Stage;
 import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import cli.Check;
 import java.io.IOException;
@@ -17,15 +18,19 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import score.Comparison;
+import score.Figure;
 import score.Markup;
 import score.NodeBuilder;
+import score.Origin;
 import score.Row;
 import score.Runs;
+import score.Samples;
 import testing.FullRun;
 import workshop.Workspace;
 
@@ -171,6 +176,32 @@ class NotebookTest {
 
         assertContains(read("notebook/3b.adoc"), "|server bytes per operation", "Sweep of DISCARDED in first");
         assertFalse(read("notebook/3b.adoc").contains("has changed since"));
+    }
+
+    @Test
+    void aDisplacedReadmeIsStillRefreshed() throws IOException {
+        refresh().passes();
+        write("README.md", "# Mine\n");
+        Files.move(workspace.resolve("versions/1/first"), workspace.resolve("versions/1/renamed"));
+
+        refresh().passes();
+
+        assertContains(read("README.adoc"), "|renamed |pass");
+    }
+
+    @Test
+    void theYardsticksRunTheSeedsOfTheVersions() throws SourceProblem {
+        Yardsticks course =
+                Yardsticks.of(Stage.find("3a").orElseThrow(), new Measurements(workspace, Assertions::fail));
+        var fourSeeds = new Samples(Map.of(Figure.SERVERS.key(), List.of(1.0, 1.0, 1.0, 1.0)));
+        Row version = course.reference().with("mine", new Origin("", "", false, fourSeeds));
+        NodeBuilder builder = entrant -> Subject.simulated(entrant.target(), NodeSource.read(entrant.file()));
+
+        Yardsticks longer = course.onSeedsOf(List.of(version), builder, new Runs(new PrintWriter(Writer.nullWriter())));
+
+        assertEquals(4, longer.reference().samples().seeds());
+        assertEquals(4, longer.stronger().orElseThrow().samples().seeds());
+        assertEquals(course.reference(), longer.reference().onFirst(3));
     }
 
     @Test

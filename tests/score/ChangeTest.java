@@ -19,19 +19,24 @@ class ChangeTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        SERVERS | 10 12 14       | 7 9 11         | BETTER  | -25 % ± 0
-        SERVERS | 10 12 14       | 7 9 11 99      | BETTER  | -25 % ± 0
+        SERVERS | 8 12 16        | 6 9 12         | BETTER  | -25 % (-25 to -25)
+        SERVERS | 8 12 16        | 6 9 12 99      | BETTER  | -25 % (-25 to -25)
         SERVERS | 10 12 14       | 9 8 7          | UNKNOWN | cannot tell
         SERVERS | 10 10          | 1 1            | UNKNOWN | cannot tell
-        SERVERS | 100 100 100    | 49 50 51       | BETTER  | -50 % ± 14
-        BYTES   | 95 100 105     | 190 200 210    | WORSE   | +100 % ± 0
+        SERVERS | 100 100 100    | 49 50 51       | BETTER  | -50 % (-62 to -34)
+        SERVERS | 800 800 800    | 49 50 51       | BETTER  | 16x lower (12 to 21)
+        SERVERS | 2 5 4          | .023 .001 .005 | BETTER  | about 379x lower
+        BYTES   | 95 100 105     | 190 200 210    | WORSE   | +100 % (+100 to +100)
         MAX     | 1000 1000 1000 | 1002 1002 1002 | SAME    | about the same
         LAG     | 0 0 0          | 0 0 0          | SAME    | about the same
         LAG     | 0 0 40000      | 0 0 0          | UNKNOWN | cannot tell
-        LAG     | 0 0 0          | 40 40 40       | WORSE   | +40 ± 0
-        LAG     | 100 100 100    | 4000 4000 4000 | WORSE   | 40 times ± 0
-        OK      | 100 100 100    | 99 99 99       | WORSE   | -1.0 % ± 0.0
-        OK      | 50 50 50       | 100 100 100    | BETTER  | +100 % ± 0
+        LAG     | 0 0 40000      | 0 0 4000       | UNKNOWN | cannot tell
+        LAG     | 1 1 40000      | 1 1 4000       | UNKNOWN | cannot tell
+        LAG     | 0 0 0          | 40 40 40       | WORSE   | up from 0
+        LAG     | 39 40 41       | 0 0 0          | BETTER  | down to 0
+        LAG     | 100 100 100    | 4000 4000 4000 | WORSE   | 40x higher (40 to 40)
+        OK      | 100 100 100    | 99 99 99       | WORSE   | -1.0 % (-1.0 to -1.0)
+        OK      | 50 50 50       | 100 100 100    | BETTER  | +100 % (+100 to +100)
         """)
     void comparesSeedBySeed(Figure figure, String before, String after, Change.Direction direction, String text) {
         Change change = Change.of(figure, samples(figure, before), samples(figure, after))
@@ -62,6 +67,63 @@ class ChangeTest {
                 .count();
 
         assertTrue(found >= 0.9 * COMPARISONS, found + " found");
+    }
+
+    @Test
+    void aSteadyTenfoldGainIsFoundAtTheFirstLook() {
+        for (int i = 0; i < COMPARISONS; i++) {
+            Samples before = messages(logNormal(5, 0.04)).first(Evidence.LOOKS.getFirst());
+
+            assertTrue(Change.improves(Figure.SERVERS, before, messages(logNormal(0.5, 0.04))));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.1, 0", "1, 0", "2, 0", "1, 0.5"})
+    void erraticCostsGetFewClaimsAndNoNegativeInterval(double spread, double shareOfZeros) {
+        int claims = 0;
+        for (int i = 0; i < COMPARISONS; i++) {
+            Samples before = erratic(5, spread, shareOfZeros);
+            if (settled(before, erratic(5, spread, shareOfZeros)).getFirst().isClaim()) {
+                claims++;
+            }
+            Change drop = settled(before, erratic(0.01, spread, shareOfZeros)).getFirst();
+            assertTrue(drop.interval().low() >= 0 && drop.interval().contains(drop.after()), drop::toString);
+        }
+        assertTrue(claims <= 0.05 * COMPARISONS, claims + " claims");
+    }
+
+    @Test
+    void aFrontHasExactlyTheUnbeatenPoints() {
+        for (int i = 0; i < COMPARISONS; i++) {
+            List<List<Double>> points = Stream.generate(
+                            () -> random.ints(2, 0, 6).asDoubleStream().boxed().toList())
+                    .limit(8)
+                    .toList();
+            List<List<Double>> front = Front.of(points, point -> point);
+            for (List<Double> point : points) {
+                boolean isBeaten = points.stream()
+                        .anyMatch(other ->
+                                !other.equals(point) && other.get(0) <= point.get(0) && other.get(1) <= point.get(1));
+                assertEquals(!isBeaten, front.contains(point), points::toString);
+            }
+        }
+    }
+
+    @Test
+    void aNoisyMeanLosesItsLastDigits() {
+        assertEquals("5.5", samples(Figure.SERVERS, "1 2 3 4 5 6 7 8 9 10.2").withoutNoise(Figure.SERVERS, "5.52"));
+        assertEquals("5.02", samples(Figure.SERVERS, "5 5 5 5 5 5 5 5 5 5.2").withoutNoise(Figure.SERVERS, "5.02"));
+    }
+
+    private Samples erratic(double median, double spread, double shareOfZeros) {
+        return messages(logNormal(median, spread).stream()
+                .map(value -> random.nextDouble() < shareOfZeros ? 0 : value)
+                .toList());
+    }
+
+    private static Samples messages(List<Double> values) {
+        return new Samples(Map.of(Figure.SERVERS.key(), values));
     }
 
     private Stream<List<Change>> comparisons(double messageFactor) {

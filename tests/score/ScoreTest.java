@@ -23,6 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import site.Result;
 import testing.FullRun;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code score} says of rows, and where the rows come from. */
 final class ScoreTest {
@@ -36,6 +38,39 @@ final class ScoreTest {
 
         assertContains(chapter.replaceAll(" +", " "), design + ".java[]) |_wrong_ (" + flaw + ")");
         assertContains(fullScores.replaceAll(" +", " "), design + " |wrong (" + flaw + ")");
+    }
+
+    @Test
+    void keptScoresShareTheirSeedsAndListEveryKnownFailure() throws SourceProblem {
+        for (Stage stage : Stage.ALL) {
+            List<Row> rows = kept(stage.id());
+            List<Entrant> entrants = Entrant.of(stage, Path.of(""));
+            for (int i = 0; i < rows.size(); i++) {
+                Row row = rows.get(i);
+                assertEquals(Scoring.withKnownFailures(row, entrants.get(i)), row);
+                assertEquals(row.onFirst(Row.sharedSeeds(rows)), row);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5b, 5b-entry-a-message", "3b, 3b", "8b, 8b"})
+    void aRareFailureAfterACrashIsListed(String stage, String design) {
+        Row row = kept(stage).stream()
+                .filter(each -> each.name().equals(design))
+                .findFirst()
+                .orElseThrow();
+
+        assertContains(row.failedUnder().toString(), "crash");
+        assertEquals(0, row.durabilityRank());
+    }
+
+    private static List<Row> kept(String stage) {
+        Scores scores = JsonMapper.builder()
+                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .build()
+                .readValue(KEPT.resolve(stage + ".json"), Scores.class);
+        return scores.stages().getFirst().rows();
     }
 
     @Test

@@ -18,7 +18,7 @@ public sealed interface Judgement {
      * @param log the log of the first official run
      */
     record Passed(List<String> runs, Samples samples, boolean simulated, List<String> log) implements Judgement {
-        /** Returns the compared figures over the first seeds, which are those of the course's tables. */
+        /** Returns the compared figures over the first seeds, which every pass has. */
         public Map<Figure, Double> figures() {
             Map<Figure, Double> figures = samples.first(Plan.MEASURED_SEEDS).figures();
             figures.keySet().retainAll(Figure.COMPARED);

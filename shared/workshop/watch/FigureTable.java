@@ -1,6 +1,5 @@
 package workshop.watch;
 
-import bench.check.Plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +29,16 @@ final class FigureTable {
         }
     }
 
-    static List<Line> of(Judgement.Passed passed, List<Change> changes, Optional<Scoreboard> scoreboard) {
+    static List<Line> of(Judgement.Passed passed, List<Change> changes, Optional<Scoreboard> measured) {
+        int seeds = Math.min(
+                passed.samples().seeds(),
+                measured.map(board -> board.reference().samples().seeds()).orElse(Integer.MAX_VALUE));
+        Optional<Scoreboard> scoreboard = measured.map(board -> board.onFirst(seeds));
         Map<Figure, Change> moved = changes.stream().collect(Collectors.toMap(Change::figure, change -> change));
         Optional<Row> best = scoreboard.flatMap(Scoreboard::best);
         var columns = new ArrayList<Column>();
-        columns.add(new Column("First " + Plan.MEASURED_SEEDS + " seeds", true, Figure::label));
-        columns.add(Column.ofNumbers("Yours", passed.figures()));
+        columns.add(new Column("First " + seeds + " seeds", true, Figure::label));
+        columns.add(Column.ofNumbers("Yours", passed.samples().first(seeds).figures()));
         if (!moved.isEmpty()) {
             columns.add(new Column("Since last pass", true, figure -> describe(moved.get(figure))));
         }
@@ -52,11 +55,10 @@ final class FigureTable {
             lines.add(new Line(style(moved.get(figure)), text));
         }
         if (!changes.isEmpty()) {
-            lines.add(Line.aside("  Changes are over " + changes.getFirst().seeds()
-                    + " seeds, ± the margin of error. score runs more seeds."));
+            lines.add(Line.aside("  Changes are in the mean of "
+                    + changes.getFirst().seeds() + " seeds, with a confidence interval."));
         }
-        best.ifPresent(entry ->
-                lines.add(Line.aside("  The record for messages is " + entry.name() + ": " + entry.idea() + ".")));
+        scoreboard.ifPresent(board -> board.notes().forEach(note -> lines.add(Line.aside("  " + note))));
         return lines;
     }
 

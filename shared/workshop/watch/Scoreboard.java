@@ -2,11 +2,13 @@ package workshop.watch;
 
 import bench.check.Plan;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import score.Change;
 import score.Figure;
+import score.Guarantees;
 import score.Row;
 import score.Scores;
 import tools.jackson.core.JacksonException;
@@ -19,8 +21,9 @@ import workshop.exercise.Exercise;
  * The measured figures of a stage's reference solution, and of its record.
  *
  * @param best the correct variant that sends the fewest server messages, if it beats the reference solution
+ * @param stronger a correct variant that keeps the guarantees which the reference solution gives up
  */
-record Scoreboard(Row reference, Optional<Row> best) {
+record Scoreboard(Row reference, Optional<Row> best, Optional<Row> stronger) {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -34,7 +37,7 @@ record Scoreboard(Row reference, Optional<Row> best) {
         Path file = course.resolve("docs/measured/score/" + exercise.stage().id() + ".json");
         try {
             Scores scores = MAPPER.readValue(file, Scores.class);
-            return scores.seeds() == Plan.MEASURED_SEEDS
+            return scores.seeds() >= Plan.MEASURED_SEEDS
                     ? Optional.of(of(scores.stages().getFirst().rows()))
                     : Optional.empty();
         } catch (JacksonException e) {
@@ -48,6 +51,27 @@ record Scoreboard(Row reference, Optional<Row> best) {
                 .filter(row -> row.isRight() && Change.improves(Figure.SERVERS, reference.samples(), row.samples()))
                 .min(Comparator.comparingDouble(
                         row -> row.cost().serverMsgsPerOp().mean()));
-        return new Scoreboard(reference, best);
+        return new Scoreboard(reference, best, Guarantees.strongerThanSolution(rows));
+    }
+
+    Scoreboard onFirst(int seeds) {
+        return new Scoreboard(
+                reference.onFirst(seeds), best.map(row -> row.onFirst(seeds)), stronger.map(row -> row.onFirst(seeds)));
+    }
+
+    /** Names the other designs, and says what the cheaper ones give up. */
+    List<String> notes() {
+        var notes = new ArrayList<String>();
+        stronger.ifPresent(row -> {
+            notes.add(Guarantees.givenUp("The reference", reference, row));
+            notes.add("%s does not, and needs %s %s."
+                    .formatted(row.name(), Figure.SERVERS.cell(row.cost().figures()), Figure.SERVERS.label()));
+        });
+        best.ifPresent(row -> {
+            notes.add("The record for messages is " + row.name() + ": " + row.idea() + ".");
+            notes.add(Guarantees.givenUp("It", row, stronger.orElse(reference)));
+        });
+        notes.removeIf(String::isEmpty);
+        return notes;
     }
 }

@@ -64,8 +64,8 @@ class BaselinesTest {
         workspace.recordFailure(exercise, Optional.of("lost"));
         baselines = new Baselines(workspace);
 
-        assertEquals("10.00  -50 % ± 34", row("second", 9, 10, 11));
-        assertEquals("10.00  -50 % ± 34", row("second", 9, 10, 11));
+        assertEquals("10.00  -50 % (-75 to -1.0)", row("second", 9, 10, 11));
+        assertEquals("10.00  -50 % (-75 to -1.0)", row("second", 9, 10, 11));
         assertEquals("9.00  cannot tell", row("third", 10, 8, 9));
         assertEquals("9.00  about the same", row("fourth", 10, 8, 9));
     }

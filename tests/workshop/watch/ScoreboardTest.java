@@ -3,9 +3,10 @@ package workshop.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
-import bench.check.Plan;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,28 @@ class ScoreboardTest {
     }
 
     @Test
+    void aCheapDesignStandsBesideWhatItGivesUp() {
+        assertContains(
+                Scoreboard.of(exercise("5c"), COURSE).orElseThrow().notes().toString(),
+                "The reference gives up durability and up-to-date reads.",
+                "5c-cached-log does not");
+        assertContains(
+                Scoreboard.of(exercise("4"), COURSE).orElseThrow().notes().toString(), "It gives up durability.");
+    }
+
+    @Test
+    void theReferenceIsShownOnTheLearnersSeeds() {
+        Optional<Scoreboard> board = Scoreboard.of(exercise("3c"), COURSE);
+        var passed = new Judgement.Passed(
+                List.of(), board.orElseThrow().reference().samples().first(5), true, List.of());
+
+        String[] cells =
+                FigureTable.of(passed, List.of(), board).get(1).text().strip().split(" {2,}");
+
+        assertEquals(cells[1], cells[2]);
+    }
+
+    @Test
     void isAbsentWithoutMeasuredData(@TempDir Path emptyCourse) {
         assertEquals(Optional.empty(), Scoreboard.of(exercise("3d"), emptyCourse));
     }
@@ -59,7 +82,11 @@ class ScoreboardTest {
         var passed = assertInstanceOf(Judgement.Passed.class, ExerciseCheck.judge(exercise, exercise.solution()));
 
         assertEquals(
-                Scoreboard.of(exercise, COURSE).orElseThrow().reference().samples(),
-                passed.samples().first(Plan.MEASURED_SEEDS));
+                Scoreboard.of(exercise, COURSE)
+                        .orElseThrow()
+                        .reference()
+                        .samples()
+                        .first(passed.samples().seeds()),
+                passed.samples());
     }
 }

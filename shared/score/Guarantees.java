@@ -1,0 +1,42 @@
+package score;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** What a cheap design gives up, so that a learner's stronger design gets a fair yardstick. */
+public final class Guarantees {
+    private Guarantees() {}
+
+    /**
+     * Returns the most durable of the correct designs, if it is more durable than the solution. Of several, it takes
+     * the one that the fewest faults break, and then the cheapest.
+     *
+     * @param rows those of a stage, the solution first
+     */
+    public static Optional<Row> strongerThanSolution(List<Row> rows) {
+        return rows.stream()
+                .filter(row ->
+                        row.isRight() && row.durabilityRank() > rows.getFirst().durabilityRank())
+                .min(Comparator.comparingInt((Row row) -> -row.durabilityRank())
+                        .thenComparingInt(row -> row.failedUnder().size())
+                        .thenComparingDouble(row -> row.cost().serverMsgsPerOp().mean()));
+    }
+
+    /** Returns a sentence such as "The reference gives up durability.", or an empty string if it gives up nothing. */
+    public static String givenUp(String subject, Row cheaper, Row stronger) {
+        var lost = new ArrayList<String>();
+        if (cheaper.durabilityRank() < stronger.durabilityRank()) {
+            lost.add("durability");
+        }
+        if (lags(cheaper) && !lags(stronger)) {
+            lost.add("up-to-date reads");
+        }
+        return lost.isEmpty() ? "" : subject + " gives up " + String.join(" and ", lost) + ".";
+    }
+
+    private static boolean lags(Row row) {
+        return row.cost().figures().getOrDefault(Figure.LAG, 0.0) > 0;
+    }
+}
