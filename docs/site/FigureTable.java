@@ -67,6 +67,12 @@ final class FigureTable {
         String run = hasOfficialRun ? "the official run" : "`+" + compared.arguments() + "+`";
         var table =
                 new StringBuilder(".Figures are from %s, simulated with %d seeds.".formatted(run, compared.seeds()));
+        for (Score score : compared.scores()) {
+            int seeds = score.samples().seeds();
+            if (seeds > 0 && seeds < compared.seeds() && !score.stoppedEarly()) {
+                table.append(" The design `%s` has only the first %d.".formatted(score.name(), seeds));
+            }
+        }
         table.append(" A verdict may rest on more runs.");
         table.append(" The xref:../docs/measured/scores.adoc#stage-%s[full scores]".formatted(compared.stage()));
         table.append(" have more figures, every variant, and the faults that break it.\n");

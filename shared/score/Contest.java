@@ -105,11 +105,11 @@ public final class Contest {
         return 0;
     }
 
-    /** Gives every simulated node this many seeds, unless its failure ends the runs. */
+    /** Gives every simulated node this many seeds, unless its failure ends the runs or makes them not worth their cost. */
     public void shareSeeds(int seeds) throws SourceProblem {
         for (Entrant entrant : List.copyOf(rows.keySet())) {
             Row row = rows.get(entrant);
-            if (!row.ranAsProcesses() && !row.problem().equals("node failure")) {
+            if (!row.ranAsProcesses() && !row.isHeavyFailure() && !row.problem().equals("node failure")) {
                 extend(entrant, seeds);
             }
             rows.put(entrant, rows.get(entrant).onFirst(seeds));

@@ -49,6 +49,9 @@ public record Row(
         double boundPerOp,
         boolean isOnFront,
         @JsonInclude(JsonInclude.Include.NON_NULL) Origin origin) {
+    /** A run that sends more takes gigabytes of memory, and many times as long as others. */
+    private static final double HEAVY_RUN_BYTES = 200e6;
+
     /** A row may come from a damaged file, or from an older one. */
     public Row {
         Stream.of(name, verdict, problem, cost.serverMsgsPerOp(), survived, failedUnder, unseen)
@@ -92,7 +95,13 @@ public record Row(
 
     /** Returns a rounded figure, or nothing if a failure kept this row from the seeds that the table shares. */
     public String cellAmong(List<Row> table, Figure figure) {
-        return !passes() && samples().seeds() < sharedSeeds(table) ? "" : figure.cell(cost.figures());
+        boolean endedEarly = !passes() && !isHeavyFailure() && samples().seeds() < sharedSeeds(table);
+        return endedEarly ? "" : figure.cell(cost.figures());
+    }
+
+    /** Whether it fails anyway, and its runs are too large to be worth more seeds. */
+    boolean isHeavyFailure() {
+        return !passes() && cost.figures().getOrDefault(Figure.BYTES, 0.0) * cost.ops() > HEAVY_RUN_BYTES;
     }
 
     int durabilityRank() {
