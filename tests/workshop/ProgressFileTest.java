@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import score.Change;
 import score.Figure;
+import score.Interval;
 import score.Samples;
 import testing.Jvm;
 import workshop.judge.FailedSeed;
@@ -76,7 +77,7 @@ class ProgressFileTest {
         Pass now = Pass.of("cd", new Judgement.Passed(List.of(), samples, true, List.of()));
 
         assertEquals(
-                List.of(new Change(Figure.WAIT, 2, 4, 0, 3)),
+                List.of(new Change(Figure.WAIT, 2, 4, new Interval(4, 4), false, 3)),
                 now.changesSince(workspace.progress().of("2").pass().orElseThrow()));
     }
 
