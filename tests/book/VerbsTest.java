@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import score.Figure;
+import score.Samples;
 import site.Book;
 import site.SiteFolder;
 import site.TerminalPage;
@@ -107,7 +109,9 @@ class VerbsTest {
         for (var chapter : BookTest.chapters()) {
             var scores = Json.MAPPER.readTree(Path.of("docs/measured/score", chapter.name() + ".json"));
             double all = scores.at("/stages/0/rows/0/cost/all_msgs_per_op/mean").doubleValue();
-            var row = String.format(Locale.ROOT, "(?sm).*^%s [^\\n]* %.2f\\b.*", chapter.name(), all);
+            Samples samples = Json.MAPPER.treeToValue(scores.at("/stages/0/rows/0/origin/by_seed"), Samples.class);
+            String cell = samples.withoutNoise(Figure.ALL, Figure.ALL.format(all));
+            var row = String.format(Locale.ROOT, "(?sm).*^%s [^\\n]* %s\\b.*", chapter.name(), cell);
             assertTrue(out.toString().matches(row), chapter.name() + ": " + out);
         }
         assertTrue(out.toString().matches("(?sm).*^7 +A real broker .*"), out.toString());
