@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import notebook.WriteUp;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import score.Row;
-import tools.notebook.WriteUp;
 import workshop.MergeConflict;
 import workshop.Workspace;
 
@@ -44,6 +44,7 @@ final class NotebookData {
             });
         }
         unlessDamaged(writeUp::summary).ifPresent(files::add);
+        unlessDamaged(() -> Optional.of(writeUp.earlierSummaries())).ifPresent(drafts -> drafts.forEach(files::add));
     }
 
     private <T> Optional<T> unlessDamaged(Supplier<Optional<T>> draft) {

@@ -3,11 +3,11 @@ package site;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import plot.Plot;
 import score.Figure;
 import score.Row;
 import score.Samples;
 import tools.jackson.databind.JsonNode;
-import tools.plot.Plot;
 
 /**
  * What was measured for one solution.
@@ -92,6 +92,6 @@ public record Score(
 
     /** Returns the rounded figure, or an empty string if the workload does not have it. */
     String formatted(Figure figure) {
-        return figure.cell(figures);
+        return samples.withoutNoise(figure, figure.cell(figures));
     }
 }

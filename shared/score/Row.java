@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import sim.fault.Fault;
@@ -48,6 +49,9 @@ public record Row(
         double boundPerOp,
         boolean isOnFront,
         @JsonInclude(JsonInclude.Include.NON_NULL) Origin origin) {
+    /** A run that sends more takes gigabytes of memory, and many times as long as others. */
+    private static final double HEAVY_RUN_BYTES = 200e6;
+
     /** A row may come from a damaged file, or from an older one. */
     public Row {
         Stream.of(name, verdict, problem, cost.serverMsgsPerOp(), survived, failedUnder, unseen)
@@ -74,6 +78,36 @@ public record Row(
         return origin == null ? Samples.NONE : origin.bySeed();
     }
 
+    /** Returns the number of seeds that all passing rows have, or 0 if none has any. */
+    public static int sharedSeeds(List<Row> rows) {
+        return rows.stream()
+                .filter(Row::passes)
+                .mapToInt(row -> row.samples().seeds())
+                .filter(seeds -> seeds > 0)
+                .min()
+                .orElse(0);
+    }
+
+    /** Returns the row with the figures of at most this many seeds, or of all for 0. */
+    public Row onFirst(int seeds) {
+        return seeds > 0 && seeds < samples().seeds() ? with(samples().first(seeds)) : this;
+    }
+
+    /** Returns a rounded figure, or nothing if a failure kept this row from the seeds that the table shares. */
+    public String cellAmong(List<Row> table, Figure figure) {
+        boolean endedEarly = !passes() && !isHeavyFailure() && samples().seeds() < sharedSeeds(table);
+        return endedEarly ? "" : figure.cell(cost.figures());
+    }
+
+    /** Whether it fails anyway, and its runs are too large to be worth more seeds. */
+    boolean isHeavyFailure() {
+        return !passes() && cost.figures().getOrDefault(Figure.BYTES, 0.0) * cost.ops() > HEAVY_RUN_BYTES;
+    }
+
+    int durabilityRank() {
+        return durability == null ? 0 : durability.ordinal();
+    }
+
     /** Returns the faults that broke this node, and that the other survived. */
     List<String> failsUnlike(Row other) {
         return failedUnder.stream().filter(other.survived::contains).toList();
@@ -90,7 +124,7 @@ public record Row(
     /** Adds further seeds of the measured run. What they find counts for the verdict too. */
     Row followedBy(CheckResult more) {
         boolean fails = more.verdict() == Verdict.FAIL;
-        String newProblem = fails || problem.isEmpty() ? problemOf(more.anomalies()) : problem;
+        String newProblem = (fails && passes()) || problem.isEmpty() ? problemOf(more.anomalies()) : problem;
         return copy(name, fails ? Verdict.FAIL.word() : verdict, newProblem, cost, isOnFront, origin)
                 .with(samples().followedBy(more.measured()));
     }
@@ -106,8 +140,24 @@ public record Row(
     Row with(Fault fault, Tally tally) {
         var tallies = new TreeMap<>(contested);
         tallies.put(fault.word(), tally);
-        List<String> harmful = Fault.STANDARD.stream()
-                .filter(each -> failedUnder.contains(each.word()) || (each == fault && tally.failed() > 0))
+        return failingUnder(tally.failed() > 0 ? Set.of(fault) : Set.of(), tallies, durability);
+    }
+
+    /**
+     * Adds what other runs have shown. The experiment on durability tries only one
+     * moment, so a run that a crash breaks overrules it.
+     */
+    Row knownToFailUnder(Set<Fault> faults) {
+        if (survived.isEmpty() && failedUnder.isEmpty()) {
+            return this; // It fails without added faults, so none were tried.
+        }
+        boolean crashBreaksIt = faults.contains(Fault.CRASH) || failedUnder.contains(Fault.CRASH.word());
+        return failingUnder(faults, contested, crashBreaksIt && durability != null ? Durability.NONE : durability);
+    }
+
+    private Row failingUnder(Set<Fault> faults, Map<String, Tally> tallies, Durability newDurability) {
+        List<String> harmful = Stream.of(Fault.values())
+                .filter(each -> failedUnder.contains(each.word()) || faults.contains(each))
                 .map(Fault::word)
                 .toList();
         List<String> harmless =
@@ -122,9 +172,9 @@ public record Row(
                 cost,
                 harmless,
                 harmful,
-                unseen,
+                unseen.stream().filter(word -> !harmful.contains(word)).toList(),
                 tallies,
-                durability,
+                newDurability,
                 codeLines,
                 boundPerOp,
                 isOnFront,
