@@ -37,7 +37,9 @@ final class FigureTable {
         Map<Figure, Change> moved = changes.stream().collect(Collectors.toMap(Change::figure, change -> change));
         Optional<Row> best = scoreboard.flatMap(Scoreboard::best);
         var columns = new ArrayList<Column>();
-        columns.add(new Column("First " + seeds + " seeds", true, Figure::label));
+        boolean hasAllColumns = !moved.isEmpty() && best.isPresent();
+        columns.add(
+                new Column("First " + seeds + " seeds", true, hasAllColumns ? FigureTable::shortLabel : Figure::label));
         columns.add(Column.ofNumbers("Yours", passed.samples().first(seeds).figures()));
         if (!moved.isEmpty()) {
             columns.add(new Column("Since last pass", true, figure -> describe(moved.get(figure))));
@@ -60,6 +62,11 @@ final class FigureTable {
         }
         scoreboard.ifPresent(board -> board.notes().forEach(note -> lines.add(Line.aside("  " + note))));
         return lines;
+    }
+
+    /** Leaves room for a change and its interval in a terminal of 80 columns. */
+    private static String shortLabel(Figure figure) {
+        return figure.label().replace(" per operation", "/op");
     }
 
     private static String row(List<Column> columns, List<Figure> rows, Function<Column, String> text) {

@@ -11,7 +11,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import score.Change;
 import score.Figure;
+import score.Interval;
 import score.Row;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
@@ -67,6 +69,19 @@ class ScoreboardTest {
                 FigureTable.of(passed, List.of(), board).get(1).text().strip().split(" {2,}");
 
         assertEquals(cells[1], cells[2]);
+    }
+
+    @Test
+    void aLargeChangeFitsBesideTheRecordInEightyColumns() {
+        Optional<Scoreboard> board = Scoreboard.of(exercise("3c"), COURSE);
+        var passed =
+                new Judgement.Passed(List.of(), board.orElseThrow().reference().samples(), true, List.of());
+        var change = new Change(Figure.SERVERS, 1, 376, new Interval(120, 1178), true, 20);
+
+        Line messages = FigureTable.of(passed, List.of(change), board).get(1);
+
+        assertContains(messages.text(), "376x higher (120 to 1178)");
+        assertEquals(List.of(messages), messages.rows(80));
     }
 
     @Test
