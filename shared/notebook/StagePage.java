@@ -86,11 +86,12 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
         return "[%autowidth,options=\"header\"]\n" + new Grid("", header, lines).asciiDocCells();
     }
 
+    /** A change gets no emphasis, because the site shows that in a table as a failure. */
     private String cell(Row row, Figure figure) {
         String change = results.baseline(row)
                 .flatMap(before -> Change.of(figure, before.samples(), row.samples()))
                 .map(found -> found.text() + (figure.isMaximum() && found.isClaim() ? " in the average seed" : ""))
-                .map(text -> ": __" + text.replace("+", "{plus}") + "__")
+                .map(text -> ": " + text.replace("+", "{plus}"))
                 .orElse("");
         return row.cellAmong(results.withYardsticks(), figure) + change;
     }
@@ -109,7 +110,7 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
                 .map(row -> Guarantees.givenUp("It", results.reference(), row) + " The course's "
                         + MARKUP.literal(row.name()) + " does not.\n")
                 .orElse("");
-        return (hasChanges ? "Italics show the change from my previous passing version.\n" : "")
+        return (hasChanges ? "The text after a colon is the change from my previous passing version.\n" : "")
                 + StageResults.provenance(results.rows()) + " The reference is the course's own solution.\n" + stronger;
     }
 

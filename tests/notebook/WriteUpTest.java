@@ -68,7 +68,7 @@ class WriteUpTest {
                 "\n== How does a value reach every node?\n\nBy gossip.",
                 "\n// == What failed first",
                 "**first** sends the fewest",
-                "|7.49: __{plus}100 % (",
+                "|7.49: {plus}100 % (",
                 "== Sweep of DISCARDED in first",
                 "image::3b-trade-offs-2.svg[",
                 "simulated");
