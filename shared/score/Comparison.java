@@ -135,7 +135,8 @@ public record Comparison(List<Row> versions, Markup markup) {
             + " confidence interval of a change. \"About the same\" rules out a change that matters. Where the seeds"
             + " cannot tell, try more with --seeds or --fault-seeds. Each fault is added to the stage's last run, and"
             + " counts only if it had an effect. Added faults do not change the verdict. To try one, give check an"
-            + " option such as --faults crash.";
+            + " option such as --faults crash. That may pass, because score also tries a crash at the worst moment:"
+            + " just after a node acknowledges a write.";
     }
 
     static String seedCount(int seeds) {
