@@ -1,5 +1,6 @@
 package cli;
 
+import bench.check.CheckRequest.Mode;
 import bench.report.Excerpt;
 import bench.support.ExitCodes;
 import bench.support.Repository;
@@ -69,7 +70,7 @@ final class ProgressCommand extends Verb {
     }
 
     private List<WorkspaceReport> reports(Catalog catalog) {
-        try (var judge = new WarmVerifier()) {
+        try (var judge = new WarmVerifier(verify ? Mode.VERIFICATION : Mode.EXERCISE)) {
             var chosen = folders.isEmpty() ? List.of(ownWorkspace(catalog, judge)) : folders;
             Optional<Verifier> verifier = verify ? Optional.of(announcing(judge)) : Optional.empty();
             return chosen.stream()

@@ -1,21 +1,32 @@
 package cli;
 
+import bench.check.CheckRequest.Mode;
 import bench.source.NodeSource;
 import workshop.Verifier;
 import workshop.exercise.Exercise;
 import workshop.judge.Judgement;
+import workshop.judge.Submission;
 import workshop.judge.WarmJudge;
 
 /** Verifies files with the judge that {@code watch} uses. Its worker process starts with the first file. */
 final class WarmVerifier implements Verifier, AutoCloseable {
+    private final Mode mode;
     private WarmJudge judge; // null until the first file
+
+    WarmVerifier() {
+        this(Mode.EXERCISE);
+    }
+
+    WarmVerifier(Mode mode) {
+        this.mode = mode;
+    }
 
     @Override
     public Judgement judge(Exercise exercise, NodeSource source) {
         if (judge == null) {
             judge = new WarmJudge();
         }
-        return judge.judge(exercise, source);
+        return judge.judge(Submission.of(exercise, source).with(mode));
     }
 
     @Override

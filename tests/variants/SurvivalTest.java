@@ -110,7 +110,7 @@ final class SurvivalTest {
             case SLOW, PAUSE, CRASH, CLOCK, POWER_LOSS -> true;
             case PARTITION -> receivers.stream().anyMatch(SurvivalTest::isNode);
             case SERVICE_TIMEOUT -> receivers.stream().anyMatch(Services.IDS::contains);
-            case ONE_WAY, LINK, LOSS, DUPLICATION, REORDERING, SPIKE -> !receivers.isEmpty();
+            case ONE_WAY, LINK, LOSS, DUPLICATION, REORDERING, SPIKE, CONTENTION -> !receivers.isEmpty();
         };
     }
 

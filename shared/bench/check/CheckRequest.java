@@ -31,7 +31,9 @@ public record CheckRequest(
         /** Stress runs in place of the trials. */
         STRESS,
         /** What an exercise must pass in the workshop, the cheapest runs first. */
-        EXERCISE
+        EXERCISE,
+        /** The runs of an exercise, with all the seeds that {@code check} gives them. */
+        VERIFICATION
     }
 
     /** Returns the request of a plain {@code check} with these options. */

@@ -52,25 +52,36 @@ public final class Checks {
     private CheckResult runPhases() {
         long startNanos = System.nanoTime();
         List<Run> overlapWarnings = List.of();
+        List<Run> contentionWarnings = List.of();
         for (Phase phase : plan.batches().stream().map(Batch::phase).distinct().toList()) {
             if (isOver()) {
                 break;
             }
             runPhase(phase);
             if (phase == Phase.SMALL_RUNS && !isOver()) {
-                overlapWarnings = finished.getOrDefault(new OverlappingRuns(request), List.of()).stream()
-                        .filter(Run::isOwnRunWithWarning)
-                        .toList();
+                overlapWarnings = warningsOf(new OverlappingRuns(request));
+                contentionWarnings = warningsOf(new ContendedRuns(request));
                 finished.clear();
             }
         }
         keepOnlyNewFindingOf(new ExtraRuns(request));
+        boolean hasFailed = runsSoFar().anyMatch(Run::failed);
+        if (!contentionWarnings.isEmpty() && !hasFailed) {
+            finished.put(new ContendedRuns(request), contentionWarnings);
+            keepOnlyNewFindingOf(new ContendedRuns(request));
+        }
         var series = new ArrayList<>(finished.values());
-        if (!overlapWarnings.isEmpty() && runsSoFar().noneMatch(Run::failed)) {
+        if (!overlapWarnings.isEmpty() && !hasFailed) {
             series.add(overlapWarnings);
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         return new CheckResult(request, List.copyOf(series), elapsed, monitor.isStopped(), Optional.empty());
+    }
+
+    private List<Run> warningsOf(RunSeries series) {
+        return finished.getOrDefault(series, List.of()).stream()
+                .filter(Run::isOwnRunWithWarning)
+                .toList();
     }
 
     /** Reduces a series to its failure, or else to its first run with a warning that no other series has. */

@@ -6,9 +6,11 @@ import bench.run.Outcome;
 import bench.run.ShortRuns;
 import bench.run.Strictness;
 import bench.run.Trial;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Small runs in which several clients keep each node busy, for a stage whose official run gives each node one client.
@@ -16,7 +18,7 @@ import java.util.Optional;
  */
 record OverlappingRuns(CheckRequest request, int clientsPerNode) implements RunSeries {
     /** They follow those of the other small runs, so that a seed names one run. */
-    static final List<Long> SEEDS =
+    private static final List<Long> SEEDS =
             SeedChoice.range(SmallRuns.RUNS + 1, SmallRuns.RUNS + 8).seeds();
 
     private static final int CLIENTS_PER_NODE = 4;
@@ -37,6 +39,13 @@ record OverlappingRuns(CheckRequest request, int clientsPerNode) implements RunS
         return trial.options().concurrency() <= trial.options().nodeCount();
     }
 
+    /** A stage with {@link ContendedRuns} gets those again with overlapping requests, on the seeds after theirs. */
+    List<Long> seeds() {
+        List<Long> contended = new ContendedRuns(request).seeds();
+        return Stream.concat(SEEDS.stream(), contended.stream().map(seed -> seed + contended.size()))
+                .toList();
+    }
+
     @Override
     public Trial trial(long seed) {
         return request.target().trials(options(seed)).getFirst();
@@ -44,6 +53,11 @@ record OverlappingRuns(CheckRequest request, int clientsPerNode) implements RunS
 
     @Override
     public List<String> options(long seed) {
+        if (seed >= ContendedRuns.FIRST_SEED) {
+            var words = new ArrayList<>(new ContendedRuns(request).options(seed));
+            words.addAll(List.of("--concurrency", clientsPerNode + "n"));
+            return words;
+        }
         double operations = MORE_OPERATIONS_PER_SEED * (seed - SmallRuns.RUNS);
         var values = new LinkedHashMap<String, String>();
         values.put("--concurrency", clientsPerNode + "n");

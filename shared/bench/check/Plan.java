@@ -37,7 +37,7 @@ public record Plan(CheckRequest request, List<Batch> batches) {
             case DEFAULT -> byDefault(request);
             case OFFICIAL -> official(request);
             case STRESS -> List.of(stress(request));
-            case EXERCISE -> exercise(request);
+            case EXERCISE, VERIFICATION -> exercise(request);
         };
         return new Plan(request, batches);
     }
@@ -89,10 +89,16 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         var series = new SmallRuns(request.target(), request.options(), request.strictness());
         var small = new Batch(
                 Phase.SMALL_RUNS, series, SeedChoice.range(1, SmallRuns.RUNS).seeds(), request.inspectsNode());
-        if (isStressed(request) || !request.trials().stream().allMatch(OverlappingRuns::hasOneClientPerNode)) {
-            return List.of(small);
+        var batches = new ArrayList<>(List.of(small));
+        if (!isStressed(request) && request.trials().stream().allMatch(OverlappingRuns::hasOneClientPerNode)) {
+            var overlapping = new OverlappingRuns(request);
+            batches.add(new Batch(Phase.SMALL_RUNS, overlapping, overlapping.seeds(), false));
         }
-        return List.of(small, new Batch(Phase.SMALL_RUNS, new OverlappingRuns(request), OverlappingRuns.SEEDS, false));
+        var contended = new ContendedRuns(request);
+        if (!contended.seeds().isEmpty()) {
+            batches.add(new Batch(Phase.SMALL_RUNS, contended, contended.seeds(), false));
+        }
+        return batches;
     }
 
     /** In real time, the default is as many seeds as fit side by side, because they cost no extra time. */
@@ -155,7 +161,7 @@ public record Plan(CheckRequest request, List<Batch> batches) {
             return MEASURED_SEEDS;
         }
         boolean isLarge = run.rate() * run.timeLimit().toSeconds() * run.nodeCount() >= LARGE_RUN;
-        return isLarge ? SEEDS_OF_LARGE_EXERCISE : DEFAULT_SEEDS;
+        return isLarge && request.mode() == CheckRequest.Mode.EXERCISE ? SEEDS_OF_LARGE_EXERCISE : DEFAULT_SEEDS;
     }
 
     private static List<Long> seeds(CheckRequest request, int defaultCount, List<Trial> trials) {

@@ -47,7 +47,7 @@ record FaultCalls(JavaExpressions java) {
                 fate.delaysNanos().stream().map(Duration::ofNanos).toList();
         return switch (fault.fault()) {
             case LOSS -> call(".drop", start, fate.src(), fate.dest());
-            case REORDERING -> call(".delay", start, fate.src(), fate.dest(), delays.getFirst());
+            case REORDERING, CONTENTION -> call(".delay", start, fate.src(), fate.dest(), delays.getFirst());
             case DUPLICATION ->
                 delays.getFirst().isZero()
                         ? call(".duplicate", start, fate.src(), fate.dest(), delays.getLast())

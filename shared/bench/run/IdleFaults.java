@@ -34,6 +34,7 @@ final class IdleFaults {
         boolean hasAnyStruck = options.faults().stream().anyMatch(fault -> log.strikes(fault) > 0);
         List<String> idle = options.faults().stream()
                 .filter(fault -> log.strikes(fault) == 0)
+                .filter(fault -> fault != Fault.CONTENTION) // Its bursts need no message between servers.
                 .filter(fault ->
                         !hasAnyStruck || hadTargets(fault, engine.network().traffic()))
                 .map(Fault::word)
@@ -54,7 +55,7 @@ final class IdleFaults {
             case SLOW, PAUSE, CRASH, CLOCK, POWER_LOSS -> true;
             case PARTITION -> traffic.servers() > traffic.services();
             case SERVICE_TIMEOUT -> traffic.services() > FEW_MESSAGES;
-            case ONE_WAY, LINK, LOSS, DUPLICATION, REORDERING, SPIKE -> traffic.servers() > 0;
+            case ONE_WAY, LINK, LOSS, DUPLICATION, REORDERING, SPIKE, CONTENTION -> traffic.servers() > 0;
         };
     }
 }

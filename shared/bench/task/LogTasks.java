@@ -24,6 +24,10 @@ final class LogTasks {
                     "nonmonotonic-poll",
                     "int-nonmonotonic-poll"),
             fails(
+                    "A node does not reject a commit with a definite error, even after a lost race. The poll before it"
+                            + " would count as failed, although the client has moved on past its messages.",
+                    "poll-skip"),
+            fails(
                     "A poll returns only messages that a client has sent, and whose send was not rejected.",
                     "phantom",
                     "G1a",

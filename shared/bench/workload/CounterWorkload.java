@@ -53,7 +53,12 @@ final class CounterWorkload implements Workload<CounterAction> {
 
     @Override
     public Generator<CounterAction> generator(Options options, RandomGenerator random) {
-        return new CounterGenerator(options, random);
+        var usual = new CounterGenerator(options, random);
+        if (!BurstGenerator.isAskedFor(options)) {
+            return usual;
+        }
+        var mix = new SkewedMix<>(usual, CounterAction.Read.class::isInstance, random);
+        return new BurstGenerator<>(mix, usual, options, random);
     }
 
     @Override

@@ -26,7 +26,14 @@ public final class KafkaWorkload implements Workload<KafkaAction> {
 
     @Override
     public Generator<KafkaAction> generator(Options options, RandomGenerator random) {
-        return new KafkaGenerator(options, random);
+        var usual = new KafkaGenerator(options, random);
+        if (!BurstGenerator.isAskedFor(options)) {
+            return usual;
+        }
+        Generator<KafkaAction> mainPhase = options.maxWritesPerKey() < LogBacklogs.MIN_LENGTH
+                ? new LogRaces(options, random)
+                : new LogBacklogs(options, random);
+        return new BurstGenerator<>(mainPhase, usual, options, random);
     }
 
     @Override

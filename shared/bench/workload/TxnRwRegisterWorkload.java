@@ -30,7 +30,12 @@ public final class TxnRwRegisterWorkload extends TxnWorkload {
 
     @Override
     public Generator<Txn> generator(Options options, RandomGenerator random) {
-        return new TxnGenerator(options, random, Kind.WRITE);
+        var usual = new TxnGenerator(options, random, Kind.WRITE);
+        if (!BurstGenerator.isAskedFor(options)) {
+            return usual;
+        }
+        var mix = new SkewedMix<>(usual, txn -> txn.txn().stream().allMatch(MicroOp::isRead), random);
+        return new BurstGenerator<>(mix, usual, options, random);
     }
 
     @Override

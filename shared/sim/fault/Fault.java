@@ -1,5 +1,6 @@
 package sim.fault;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -57,10 +58,22 @@ public enum Fault {
     /** A node's clock jumps, and later jumps back. */
     CLOCK,
     /** All nodes crash at once, and restart later with what their disks have kept. */
-    POWER_LOSS;
+    POWER_LOSS,
+    /**
+     * Many messages are held back, but so briefly that the kernel's requests do not time out. In the workloads of
+     * stages 4 to 6c, the clients also send their requests in bursts.
+     */
+    CONTENTION;
 
-    /** The faults of {@code --faults all}. Only nodes with a disk can survive a power loss, so it must be named. */
-    public static final Set<Fault> STANDARD = Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(POWER_LOSS)));
+    /** The longest time for which {@link #CONTENTION} holds a message back. */
+    public static final Duration MAX_CONTENTION_DELAY = Duration.ofMillis(200);
+
+    /**
+     * The faults of {@code --faults all}. Only nodes with a disk can survive a power loss, so it must be named. So must
+     * contention, which changes what the clients do.
+     */
+    public static final Set<Fault> STANDARD =
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(POWER_LOSS, CONTENTION)));
 
     /** As on a command line. */
     public String word() {
@@ -83,7 +96,7 @@ public enum Fault {
     /** Whether it is decided for each message by itself; the others begin, last for a while, and end. */
     public boolean befallsSingleMessages() {
         return switch (this) {
-            case LOSS, DUPLICATION, REORDERING, SERVICE_TIMEOUT -> true;
+            case LOSS, DUPLICATION, REORDERING, SERVICE_TIMEOUT, CONTENTION -> true;
             default -> false;
         };
     }

@@ -22,6 +22,8 @@ import sim.service.Services;
 /** Loses, duplicates and delays messages between servers at random. A message's draw is the same whichever kinds are on. */
 final class RandomMessageFaults implements Network.Interceptor {
     private static final int RECENT_LINKS = 50;
+    private static final double CONTENTION_RATE = 0.15;
+    private static final double MIN_CONTENTION_DELAY_NANOS = 2e6;
 
     private final Network network;
     private final RandomFaults faults;
@@ -98,7 +100,10 @@ final class RandomMessageFaults implements Network.Interceptor {
             return Optional.of(Fault.REORDERING);
         }
         bound += rates.serviceTimeout();
-        return isServiceReply && drawn < bound ? Optional.of(Fault.SERVICE_TIMEOUT) : Optional.empty();
+        if (drawn < bound) {
+            return isServiceReply ? Optional.of(Fault.SERVICE_TIMEOUT) : Optional.empty();
+        }
+        return drawn < bound + CONTENTION_RATE ? Optional.of(Fault.CONTENTION) : Optional.empty();
     }
 
     private List<Long> delaysNanos(Fault kind, double quantile) {
@@ -108,7 +113,14 @@ final class RandomMessageFaults implements Network.Interceptor {
         return switch (kind) {
             case DUPLICATION -> List.of(0L, delayNanos);
             case REORDERING -> List.of(delayNanos);
+            case CONTENTION -> List.of(contentionDelayNanos(quantile));
             default -> List.of();
         };
+    }
+
+    /** Squaring favours short delays, which reorder the steps of a race without slowing the run much. */
+    private static long contentionDelayNanos(double quantile) {
+        long maxNanos = Fault.MAX_CONTENTION_DELAY.toNanos();
+        return (long) Chance.logUniform(MIN_CONTENTION_DELAY_NANOS, maxNanos, quantile * quantile);
     }
 }

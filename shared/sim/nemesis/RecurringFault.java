@@ -176,7 +176,7 @@ final class RecurringFault {
             case CRASH -> Effect.Crash.draw(nodes, from);
             case CLOCK -> Effect.Clock.draw(nodes, from);
             case POWER_LOSS -> new Effect.PowerLoss();
-            case LOSS, DUPLICATION, REORDERING, SERVICE_TIMEOUT ->
+            case LOSS, DUPLICATION, REORDERING, SERVICE_TIMEOUT, CONTENTION ->
                 throw new IllegalStateException(kind + " is drawn for each message");
         };
     }

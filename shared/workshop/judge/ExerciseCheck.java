@@ -86,7 +86,7 @@ public final class ExerciseCheck {
             threads = OwnThreads.in(source);
             threads.ifPresent(found -> listener.accept(new JudgeEvent.RunsAsProcesses(found.note())));
             Subject subject = threads.isPresent() ? buildExecutable(target, submission) : load(target, source);
-            Plan plan = plan(subject, target.words(), submission.options());
+            Plan plan = plan(subject, target.words(), submission.options(), submission.mode());
             return lastFailure
                     .filter(_ -> threads.isEmpty())
                     .flatMap(last -> recheck(plan, last, shrunk))
@@ -116,10 +116,10 @@ public final class ExerciseCheck {
     }
 
     /** @param arguments name the node to {@code check}, and are quoted for a shell */
-    static Plan plan(Subject subject, String arguments, List<String> options) {
+    static Plan plan(Subject subject, String arguments, List<String> options, CheckRequest.Mode mode) {
         return Plan.of(CheckRequest.of(subject.replayedBy(run -> run.command(arguments + " --strict")), options)
                 .strict()
-                .with(CheckRequest.Mode.EXERCISE)
+                .with(mode)
                 .until(StopRule.When.RUN_FAILS));
     }
 

@@ -1,5 +1,6 @@
 package workshop.judge;
 
+import bench.check.CheckRequest;
 import bench.check.Plan;
 import bench.check.ProcessRunner;
 import bench.check.Program;
@@ -83,7 +84,10 @@ public final class ProgramJudge implements AutoCloseable {
         var target = new Target(exercise.stage().id(), program.path(), Optional.of(exercise.stage()));
         var runner = ProcessRunner.of(command, List.of(), () -> latestResults, target.trials(exercise.options()));
         return ExerciseCheck.plan(
-                new Subject(target, runner), target.words() + " " + program.asOptions(), exercise.options());
+                new Subject(target, runner),
+                target.words() + " " + program.asOptions(),
+                exercise.options(),
+                CheckRequest.Mode.EXERCISE);
     }
 
     private void judge(Plan plan, Consumer<JudgeEvent> listener) throws IOException {

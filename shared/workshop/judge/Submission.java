@@ -1,5 +1,6 @@
 package workshop.judge;
 
+import bench.check.CheckRequest.Mode;
 import bench.source.NodeSource;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,11 +12,20 @@ import workshop.exercise.Exercise;
  * @param stage the id of the stage whose runs to make
  * @param options options of {@code check} to add to those runs
  * @param file the path that messages show, and that {@code //SOURCES} lines are relative to
+ * @param mode which runs to make
  */
-public record Submission(String stage, List<String> options, String file, String text) {
+public record Submission(String stage, List<String> options, String file, String text, Mode mode) {
+    public Submission(String stage, List<String> options, String file, String text) {
+        this(stage, options, file, text, Mode.EXERCISE);
+    }
+
     public static Submission of(Exercise exercise, NodeSource source) {
         return new Submission(
                 exercise.stage().id(), exercise.options(), source.file().toString(), source.text());
+    }
+
+    public Submission with(Mode other) {
+        return new Submission(stage, options, file, text, other);
     }
 
     NodeSource source() {

@@ -1,6 +1,6 @@
 package workshop.judge;
 
-import bench.source.NodeSource;
+import bench.check.CheckRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +16,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import workshop.exercise.Exercise;
 
 /**
  * Judges one submission at a time in a worker process, which stays alive so that the compiler and the simulator stay
@@ -31,6 +30,9 @@ public final class WarmJudge implements AutoCloseable {
 
     /** Ends a node that makes progress, but so slowly that judging would take hours. */
     private static final Duration MAX_CPU_TIME = Duration.ofMinutes(3);
+
+    /** A verification has up to four times as many seeds. */
+    private static final Duration MAX_CPU_TIME_TO_VERIFY = MAX_CPU_TIME.multipliedBy(4);
 
     private static final long INSPECTION_INTERVAL_MILLIS = 250;
 
@@ -120,10 +122,10 @@ public final class WarmJudge implements AutoCloseable {
         inspector.scheduleWithFixedDelay(this::inspect, 0, INSPECTION_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Judges {@code source} and waits for the verdict. Do not submit anything else meanwhile. */
-    public Judgement judge(Exercise exercise, NodeSource source) {
+    /** Judges a submission and waits for the verdict. Do not submit anything else meanwhile. */
+    public Judgement judge(Submission submission) {
         var verdict = new CompletableFuture<Judgement>();
-        submit(Submission.of(exercise, source), false, event -> {
+        submit(submission, false, event -> {
             if (event instanceof JudgeEvent.Judged(Judgement judgement)) {
                 verdict.complete(judgement);
             }
@@ -219,10 +221,12 @@ public final class WarmJudge implements AutoCloseable {
         if (running == null) {
             return;
         }
+        boolean isVerifying = running.request.submission().mode() == CheckRequest.Mode.VERIFICATION;
+        Duration maxCpuTime = isVerifying ? MAX_CPU_TIME_TO_VERIFY : MAX_CPU_TIME;
         if (running.isCancelled() && System.nanoTime() - running.killAtNanos.getAsLong() > 0) {
             replaceWorker("The run was cancelled.");
-        } else if (worker.cpuTime().minus(running.cpuTimeAtStart).compareTo(MAX_CPU_TIME) > 0) {
-            replaceWorker("The judge gave up after " + MAX_CPU_TIME.toMinutes() + " minutes of processor time."
+        } else if (worker.cpuTime().minus(running.cpuTimeAtStart).compareTo(maxCpuTime) > 0) {
+            replaceWorker("The judge gave up after " + maxCpuTime.toMinutes() + " minutes of processor time."
                     + " Look for a handler whose work or messages grow with every operation.");
         }
     }

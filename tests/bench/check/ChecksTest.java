@@ -156,7 +156,8 @@ class ChecksTest {
         };
         var plain = CheckRequest.of(new Subject(Target.named("4"), runner), List.of());
         CheckRequest request = isStrict ? plain.strict() : plain;
-        var overlapping = new Plan.Batch(Phase.SMALL_RUNS, new OverlappingRuns(request), OverlappingRuns.SEEDS, false);
+        var series = new OverlappingRuns(request);
+        var overlapping = new Plan.Batch(Phase.SMALL_RUNS, series, series.seeds(), false);
         var plan = new Plan(
                 request, List.of(overlapping, Plan.of(request).batches().getFirst()));
 

@@ -57,6 +57,8 @@ public enum Cause {
             always("A reply must match what happened. Acknowledge only a write that is known to have succeeded, and"
                     + " send a definite error only if nothing took effect."),
             with(Topic.TIMEOUT, "After a timeout, neither is known.")),
+    REFUSED_COMMIT(
+            Premise.NONE, always("Retry the commit in the node until that offset, or a higher one, is committed.")),
     UNCOORDINATED(
             Premise.NONE,
             always("Give the nodes disjoint ranges, one owner per key, or versions that all order alike.")),

@@ -56,6 +56,16 @@ public final class Facts {
         suspect = suspect.or(() -> line);
     }
 
+    /** Adds a second account of the failure, with its first detail. A line stays blamed only if both blame it. */
+    public void addAlternative(Facts other) {
+        sentences.addAll(other.sentences);
+        events.addAll(other.events);
+        List<String> further = details.stream().skip(1).toList();
+        other.details.stream().findFirst().ifPresent(details::add);
+        further.forEach(details::addLast);
+        suspect = suspect.filter(line -> other.suspect.equals(Optional.of(line)));
+    }
+
     public void decidedBy(DecidingSteps deciding) {
         steps = deciding;
     }

@@ -1,6 +1,7 @@
 package bench.explain.flow;
 
 import bench.checker.AnomalyTrait;
+import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.Endpoints;
@@ -11,10 +12,12 @@ import bench.explain.graph.Words;
 import bench.explain.why.Overtaking;
 import bench.explain.why.Why;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,7 +53,10 @@ public final class DataFlow {
             case Witness.Missing missing -> explainMissing(run, memory, missing, read, facts);
             case Witness.Diverged diverged -> {
                 reportOrders(run, memory, diverged, facts);
-                explainMissing(run, memory, diverged.missing(), read, facts);
+                explainSides(run, memory, diverged, facts);
+            }
+            case Witness.RefusedCommit refused -> {
+                return explainRefusal(run, refused, read, facts);
             }
             case Witness.OwnWrite(var value, var reply) -> {
                 wrong.explainComputation(Words.reply(reply) + ", which did not read its own " + value);
@@ -122,6 +128,50 @@ public final class DataFlow {
                         run.anomaly().evidence(),
                         facts)
                 .explain(missing.instead());
+    }
+
+    private static Finding explainRefusal(
+            FailedRun run, Witness.RefusedCommit refused, BackwardSlice read, Facts facts) {
+        TracedMessage error = refused.reply();
+        TracedMessage commit = error.request().orElseThrow();
+        facts.say(error.src() + " answered " + Words.name(commit) + " with error "
+                + error.body().path("code") + run.graph().where(error.sent()));
+        facts.say("So the `poll` before it counts as failed, although " + commit.src() + " moved on past its messages");
+        facts.because(Cause.REFUSED_COMMIT)
+                .show(error.sent())
+                .show(refused.poll().sent());
+        read.showLastCalls(facts);
+        return facts.toFinding(List.of(error.sent()));
+    }
+
+    /**
+     * Either of two concurrent writes may win, so a replica that kept its own value may be right. Then this explains
+     * both sides, beginning with a value that never arrived.
+     */
+    private static void explainSides(FailedRun run, Memory memory, Witness.Diverged diverged, Facts facts) {
+        Predicate<Witness.Missing> hasArrived =
+                side -> arrivesBefore(memory, side, side.reply().sent());
+        int written = diverged.missing().value().request().sent();
+        var sides = new ArrayList<>(List.of(diverged.missing()));
+        diverged.opposite()
+                .filter(other -> !arrivesBefore(memory, other, written))
+                .filter(other -> hasArrived.test(other) || hasArrived.test(diverged.missing()))
+                .ifPresent(sides::add);
+        sides.sort(Comparator.comparing(hasArrived::test));
+        Witness.Missing first = sides.getFirst();
+        explainMissing(run, memory, first, new BackwardSlice(memory, first.reply()), facts);
+        if (sides.size() > 1) {
+            Witness.Missing second = sides.getLast();
+            var otherSide = new Facts(memory.graph());
+            explainMissing(run, memory, second, new BackwardSlice(memory, second.reply()), otherSide);
+            facts.addAlternative(otherSide);
+            facts.say("Either write may win, so one of the two nodes may be right");
+        }
+    }
+
+    private static boolean arrivesBefore(Memory memory, Witness.Missing side, int event) {
+        return new ForwardSlice(memory, side.value())
+                .arrivalsAt(side.reply().src()).stream().anyMatch(task -> task.start() < event);
     }
 
     /** Says in which order each replica stored the key's values in the fields that its read used. */

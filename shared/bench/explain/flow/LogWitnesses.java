@@ -2,6 +2,7 @@ package bench.explain.flow;
 
 import bench.checker.kafka.KafkaAction;
 import bench.explain.graph.FailedRun;
+import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** Derives witnesses from the anomalies of the kafka workload. All of them concern the log of one key. */
@@ -43,13 +45,44 @@ final class LogWitnesses {
         return switch (run.anomaly().type()) {
             case "inconsistent-offsets", "duplicate" ->
                 sameOffset().or(this::moved).or(() -> skippedBy(last, 0));
-            case "lost-write", "unseen" -> neverPolled();
-            case "poll-skip", "diverged" -> skippedBy(last, 0);
+            case "lost-write", "unseen" -> refusedCommit(this::receivedValue).or(this::neverPolled);
+            case "poll-skip", "diverged" ->
+                skippedBy(last, 0).or(() -> refusedCommit(poll -> isContinuedBy(poll, last)));
             case "int-poll-skip" -> skippedBy(last, firstOffsetOf(last));
             case "committed-offset-backwards" -> forgottenCommit(last);
             case "committed-offset-unseen" -> unseenCommit(run.evidence().getFirst(), last);
             default -> Optional.empty();
         };
+    }
+
+    /** Finds the last of the given polls that failed only because the node rejected its commit. */
+    private Optional<Witness> refusedCommit(Predicate<TracedOperation> isRelevant) {
+        return run.graph().operations().reversed().stream()
+                .filter(poll -> !poll.operation().isIndefinite())
+                .filter(poll -> poll.requests().stream().anyMatch(this::isRejectedCommit))
+                .filter(isRelevant)
+                .findFirst()
+                .map(poll -> new Witness.RefusedCommit(
+                        poll.requests().getFirst(),
+                        poll.requests().getLast().replies().getFirst()));
+    }
+
+    private boolean isRejectedCommit(TracedMessage request) {
+        return request.type().equals("commit_offsets")
+                && request.body().path("offsets").has(key)
+                && request.replies().stream().anyMatch(TracedMessage::isError);
+    }
+
+    private boolean receivedValue(TracedOperation poll) {
+        return poll.requests().getFirst().replies().stream()
+                .flatMap(reply -> reply.body().path("msgs").path(key).valueStream())
+                .anyMatch(entry -> entry.path(1).toString().equals(String.valueOf(value)));
+    }
+
+    private boolean isContinuedBy(TracedOperation poll, TracedOperation later) {
+        TracedMessage commit = poll.requests().getLast();
+        return commit.src().equals(later.requests().getFirst().src())
+                && commit.body().path("offsets").path(key).asLong() + 1 == offsetIn(later, "poll");
     }
 
     /** Two sends were acknowledged with the same offset. */

@@ -91,7 +91,13 @@ final class TxnWitnesses {
                         write -> new Literal(run.graph(), write.txn().requests().getLast(), key, (Long)
                                 write.op().value()))
                 .toList();
-        return new Witness.Diverged(missing, key, values);
+        Optional<Witness.Missing> opposite = missing.instead()
+                .flatMap(kept -> reads.stream()
+                        .flatMap(read -> read.txn().reply().stream())
+                        .filter(reply -> !reply.src().equals(missing.reply().src()))
+                        .findFirst()
+                        .map(reply -> new Witness.Missing(kept, reply, Optional.of(missing.value()))));
+        return new Witness.Diverged(missing, opposite, key, values);
     }
 
     private static Optional<Step> missedOwnWrite(TracedOperation txn) {

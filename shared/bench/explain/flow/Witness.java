@@ -18,8 +18,13 @@ sealed interface Witness {
     /** A transaction did not read its own write. */
     record OwnWrite(Value value, TracedMessage reply) implements Witness {}
 
-    /** Replicas disagree about a key, and one of them misses a value. {@code writes} are all values of that key. */
-    record Diverged(Missing missing, Object key, List<Value> writes) implements Witness {
+    /**
+     * Replicas disagree about a key, and one of them misses a value.
+     *
+     * @param opposite the other replica's side: it misses the value that the first one has
+     * @param writes all values of that key
+     */
+    record Diverged(Missing missing, Optional<Missing> opposite, Object key, List<Value> writes) implements Witness {
         @Override
         public TracedMessage reply() {
             return missing.reply();
@@ -31,6 +36,9 @@ sealed interface Witness {
 
     /** The reply gave out something that must be unique, such as {@code id 4}, and so did another reply. */
     record Collision(String what, TracedMessage other, TracedMessage reply) implements Witness {}
+
+    /** The reply is a definite error for the commit that followed {@code poll}, whose messages therefore do not count. */
+    record RefusedCommit(TracedMessage poll, TracedMessage reply) implements Witness {}
 
     /** A counter's total is wrong, and the amounts do not show which add is to blame. */
     record WrongSum(TracedMessage reply) implements Witness {}

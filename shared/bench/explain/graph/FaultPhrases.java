@@ -20,7 +20,7 @@ public final class FaultPhrases {
             case PARTITION, ONE_WAY, LINK -> "partition";
             case DUPLICATION -> "duplicated message";
             case LOSS -> "lost message";
-            case REORDERING -> "delayed message";
+            case REORDERING, CONTENTION -> "delayed message";
             case SERVICE_TIMEOUT -> "lost reply";
             case SPIKE -> "latency spike";
             case SLOW -> "slow node";
