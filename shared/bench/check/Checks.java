@@ -68,8 +68,8 @@ public final class Checks {
         boolean hasFailed = runsSoFar().anyMatch(Run::failed);
         if (!contentionWarnings.isEmpty() && !hasFailed) {
             finished.put(new ContendedRuns(request), contentionWarnings);
-            keepOnlyNewFindingOf(new ContendedRuns(request));
         }
+        keepOnlyNewFindingOf(new ContendedRuns(request));
         var series = new ArrayList<>(finished.values());
         if (!overlapWarnings.isEmpty() && !hasFailed) {
             series.add(overlapWarnings);

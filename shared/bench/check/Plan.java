@@ -90,13 +90,13 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         var small = new Batch(
                 Phase.SMALL_RUNS, series, SeedChoice.range(1, SmallRuns.RUNS).seeds(), request.inspectsNode());
         var batches = new ArrayList<>(List.of(small));
-        if (!isStressed(request) && request.trials().stream().allMatch(OverlappingRuns::hasOneClientPerNode)) {
-            var overlapping = new OverlappingRuns(request);
-            batches.add(new Batch(Phase.SMALL_RUNS, overlapping, overlapping.seeds(), false));
-        }
         var contended = new ContendedRuns(request);
         if (!contended.seeds().isEmpty()) {
             batches.add(new Batch(Phase.SMALL_RUNS, contended, contended.seeds(), false));
+        }
+        if (!isStressed(request) && request.trials().stream().allMatch(OverlappingRuns::hasOneClientPerNode)) {
+            var overlapping = new OverlappingRuns(request);
+            batches.add(new Batch(Phase.SMALL_RUNS, overlapping, overlapping.seeds(), false));
         }
         return batches;
     }

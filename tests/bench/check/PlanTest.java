@@ -1,6 +1,7 @@
 package bench.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.CheckRequest.Mode;
 import bench.run.Stage;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import sim.fault.Fault;
 
 class PlanTest {
@@ -37,7 +39,10 @@ class PlanTest {
     @CsvSource({
         "3c, true, DEFAULT, 56, 20, 0",
         "3d, true, DEFAULT, 56, 40, 0",
-        "5b, true, DEFAULT, 48, 20, 0",
+        "4, true, DEFAULT, 88, 20, 0",
+        "5b, true, DEFAULT, 60, 20, 0",
+        "5b, true, EXERCISE, 60, 5, 0",
+        "6b, true, EXERCISE, 58, 10, 0",
         "8b, true, DEFAULT, 48, 0, 200",
         "8b, false, DEFAULT, 0, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",
@@ -51,6 +56,22 @@ class PlanTest {
         assertEquals(small, plan.runs(Phase.SMALL_RUNS));
         assertEquals(official, plan.runs(Phase.OFFICIAL_RUNS) + plan.runs(Phase.MORE_SEEDS));
         assertEquals(stress, plan.runs(Phase.STRESS_RUNS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3d", "4", "5b", "6b", "8b"})
+    void aVerificationMakesTheRunsOfCheckAndOfWatch(String stage) {
+        Set<String> verified = replayOptions(plan(stage, true, Mode.VERIFICATION));
+
+        assertTrue(verified.containsAll(replayOptions(plan(stage, true, Mode.DEFAULT))));
+        assertTrue(verified.containsAll(replayOptions(plan(stage, true, Mode.EXERCISE))));
+    }
+
+    private static Set<String> replayOptions(Plan plan) {
+        return plan.batches().stream()
+                .flatMap(batch ->
+                        batch.seeds().stream().map(seed -> batch.series().options(seed) + " " + seed))
+                .collect(Collectors.toSet());
     }
 
     @Test

@@ -69,7 +69,7 @@ class ProcessFaultsTest {
     void allLeavesOutTheFaultsThatOnlyTheSimulatorHas() {
         Trial all = ProcessFaults.restrict(trial("--faults all"), List.of("--faults", "all"));
         assertEquals(
-                EnumSet.complementOf(EnumSet.of(Fault.SLOW, Fault.CLOCK, Fault.POWER_LOSS)),
+                EnumSet.complementOf(EnumSet.of(Fault.SLOW, Fault.CLOCK, Fault.POWER_LOSS, Fault.CONTENTION)),
                 all.options().faults());
         var refusal = assertThrows(
                 IllegalArgumentException.class,

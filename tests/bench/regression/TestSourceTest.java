@@ -22,6 +22,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import sim.fault.Effect;
 import sim.fault.Fault;
 import sim.fault.FaultSchedule;
 
@@ -45,9 +46,9 @@ class TestSourceTest {
 
     @Test
     void faultsOfEveryKind() throws Exception {
-        var unseen = EnumSet.allOf(Fault.class);
+        var unseen = EnumSet.complementOf(EnumSet.of(Fault.CONTENTION));
         var entries = new ArrayList<FaultSchedule.Entry>();
-        for (Fault fault : Fault.values()) {
+        for (Fault fault : unseen) {
             String stage = fault == Fault.SERVICE_TIMEOUT ? "4" : "3c";
             Nodes nodes =
                     NodeSource.read(Path.of("challenges", stage + ".java")).load();
@@ -62,6 +63,17 @@ class TestSourceTest {
 
         assertEquals(EnumSet.noneOf(Fault.class), unseen);
         assertEquals(faults, evaluate(java.type(FaultSchedule.class) + ".EMPTY" + calls));
+    }
+
+    @Test
+    void contentionIsWrittenAsAPlainDelay() throws Exception {
+        Duration delay = Duration.ofMillis(30);
+        var fate = new Effect.Fate("n0", "lin-kv", List.of(delay.toNanos()));
+        String call = new FaultCalls(java).of(new FaultSchedule.OnMessage(Fault.CONTENTION, Duration.ZERO, 0, fate));
+
+        assertEquals(
+                FaultSchedule.EMPTY.delay(Duration.ZERO, "n0", "lin-kv", delay),
+                evaluate(java.type(FaultSchedule.class) + ".EMPTY" + call));
     }
 
     @Test

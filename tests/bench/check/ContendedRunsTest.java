@@ -1,0 +1,151 @@
+package bench.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.checker.Anomaly;
+import bench.run.Verdict;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import cli.Check;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import testing.EditedSolution;
+import testing.FullRun;
+import testing.Matrix;
+
+/** Races and mistakes in paging are caught with nearly any seeds, and correct nodes with none. */
+@Tag("long")
+class ContendedRunsTest {
+    private static final String CACHED_LOG = "challenges/variants/5c-cached-log.java";
+    private static final String COMMIT_LOOP = "(?s)long current = commitHints.*?(?=raise\\(commitHints, key, current)";
+
+    @TempDir
+    private Path folder;
+
+    /** @param anomaly a regular expression */
+    record Bug(String name, String anomaly, EditedSolution node) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    private static EditedSolution committingWith(String statement) throws SourceProblem {
+        return EditedSolution.ofFile(CACHED_LOG)
+                .replacingAll(
+                        COMMIT_LOOP,
+                        "long current = readCommitted(key).orElse(-1L); if (current < offset) " + statement);
+    }
+
+    private static EditedSolution checkThenWrite() throws SourceProblem {
+        return committingWith("commits.write(commitName(key), offset);");
+    }
+
+    static List<Bug> bugs() throws SourceProblem {
+        EditedSolution casOnce = committingWith("commits.casOrCreate(commitName(key), current, offset);");
+        EditedSolution stalePage = EditedSolution.ofFile(CACHED_LOG)
+                .replacing(
+                        "CachedLogNode() {", "Map<Slot, List<Entry>> ahead = new LinkedHashMap<>(); CachedLogNode() {")
+                .replacing("  page(first);", "ahead.put(first, page(first));")
+                .replacing("= page(first);", "= ahead.containsKey(first) ? ahead.get(first) : page(first);");
+        EditedSolution newestPage = EditedSolution.ofFile("challenges/5b.java")
+                .replacing("clamp(offset, 0,", "clamp(offset, Math.max(0, log.size() - PAGE_SIZE),");
+        EditedSolution unorderedWrites = EditedSolution.ofFile("challenges/4.java")
+                .replacing("ownSlotLock.run(() -> addToOwnSlot(request.delta()));", """
+                    ownSlot = new Slot(ownSlot.sum() + request.delta(), "");
+                    go(() -> slots.write(id(), ownSlot));
+                    """);
+        EditedSolution skipsHole = EditedSolution.ofFile("challenges/variants/5c-uncached-offsets.java");
+        List<Bug> all = List.of(
+                new Bug("commits without a cas", "committed-offset-.*", checkThenWrite()),
+                new Bug("ignores a failed cas", "committed-offset-.*", casOnce),
+                new Bug("steps over an unwritten offset", ".*poll-skip", skipsHole),
+                new Bug("serves a prefetched empty page", "diverged", stalePage),
+                new Bug("keeps only the newest page", "poll-skip", newestPage),
+                new Bug("does not await its writes", "wrong final read", unorderedWrites));
+        return Matrix.named(all, "serves a prefetched");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("bugs")
+    void nineInTenSetsOfSeedsCatch(Bug bug) throws Exception {
+        CheckRequest request = request(bug.node()).strict();
+        int sets = Matrix.isFullRun() ? 10 : 1;
+
+        long caught = IntStream.range(0, sets)
+                .mapToObj(set -> firstFailure(request, set))
+                .flatMap(Optional::stream)
+                .filter(run -> run.outcome().anomalies().stream()
+                        .anyMatch(found -> found.type().matches(bug.anomaly())))
+                .count();
+
+        assertTrue(caught >= 0.9 * sets, caught + " of " + sets);
+    }
+
+    @Test
+    @FullRun
+    void anImpatientNodeWithTinyCachesPasses() throws Exception {
+        EditedSolution node = EditedSolution.ofFile(CACHED_LOG)
+                .replacingAll("(MAX_HINTS|MAX_MESSAGES|PAGE_SIZE) = \\w+", "$1 = 7")
+                .replacing("slots.casOrCreate(slot.name(), claim, claim)", "claimQuickly(slot, claim)")
+                .replacing("CachedLogNode() {", """
+                    record Cas(String key, Claim from, Claim to, boolean createIfNotExists) implements Request<CasOk> {}
+                    record CasOk() {}
+                    boolean claimQuickly(Slot slot, Claim claim) {
+                        try {
+                            rpc(Kv.LIN, new Cas(slot.name(), claim, claim, true), java.time.Duration.ofMillis(100));
+                            return true;
+                        } catch (node.RpcError e) {
+                            if (e.code() == node.RpcError.PRECONDITION_FAILED) return false;
+                            throw e;
+                        }
+                    }
+                    CachedLogNode() {
+                    """);
+
+        Optional<Run> failure = firstFailure(request(node).strict(), 0);
+
+        assertEquals(Optional.empty(), failure.map(run -> run.outcome().gravest()));
+    }
+
+    @Test
+    @FullRun
+    void aPlainCheckKeepsAWarningThatItsOptionsReplay() throws Exception {
+        CheckRequest request = request(checkThenWrite());
+        List<Plan.Batch> batches = Plan.of(request).batches().stream()
+                .map(batch -> batch.limitedTo(4))
+                .toList();
+
+        CheckResult result = Checks.run(new Plan(request, batches), Monitor.silent());
+
+        assertEquals(Verdict.PASS, result.verdict());
+        Run warned = result.runs().filter(Run::isOwnRunWithWarning).findFirst().orElseThrow();
+        Anomaly warning = warned.outcome().gravest();
+        String options = String.join(" ", warned.options()) + " --seed " + warned.seed();
+        Check.line("check " + options, request.target().file()).passesWith(warning.text());
+    }
+
+    private CheckRequest request(EditedSolution node) throws IOException, SourceProblem {
+        Path file = node.writeTo(folder);
+        return CheckRequest.of(Subject.simulated(Target.named(file.toString()), NodeSource.read(file)), List.of());
+    }
+
+    /** Set 0 has the seeds of a check. */
+    private static Optional<Run> firstFailure(CheckRequest request, int set) {
+        var series = new ContendedRuns(request);
+        int runs = series.seeds().size();
+        List<Long> seeds =
+                series.seeds().stream().map(seed -> seed + set * runs).toList();
+        var batch = new Plan.Batch(Phase.SMALL_RUNS, series, seeds, false);
+        return Checks.run(new Plan(request, List.of(batch)), Monitor.silent()).firstFailure();
+    }
+}

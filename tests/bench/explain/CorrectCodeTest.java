@@ -1,0 +1,47 @@
+package bench.explain;
+
+import static testing.Texts.assertContains;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import testing.EditedSolution;
+
+/** In these failures, the code that made the wrong reply is correct, so the explanation has to look elsewhere. */
+@Tag("long")
+class CorrectCodeTest {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aSkipIsTracedToTheRefusedCommit() throws IOException {
+        EditedSolution node = EditedSolution.of("5a").replacing("return new CommitOffsetsOk();", """
+            if (request.offsets().containsValue(1L)) throw new node.RpcError(30, "lost the race");
+            return new CommitOffsetsOk();
+            """);
+
+        assertContains(explanation(node), "`commit_offsets` with error 30", "counts as failed", "Retry the commit");
+    }
+
+    @Test
+    void bothSidesAreShownIfTheWinningWriteWasNeverSent() throws IOException {
+        EditedSolution node = EditedSolution.of("6c")
+                .replacing("private long clock;", "private long clock; private long watermark;")
+                .replacing("return new ReplicateOk();", """
+                    request.writes().forEach(write -> watermark = Math.max(watermark, write.time()));
+                    return new ReplicateOk();
+                    """)
+                .replacing("if (outbox.isEmpty()) {", """
+                    outbox.values().removeIf(write -> write.time() == watermark && store.size() == 1);
+                    if (outbox.isEmpty()) {
+                    """);
+
+        assertContains(explanation(node), "removeIf", "never stored it", "Either write may win");
+    }
+
+    private String explanation(EditedSolution node) throws IOException {
+        return node.check(folder, "--strict").failsWith("Why:").out().replaceAll("\\s+", " ");
+    }
+}
