@@ -33,8 +33,9 @@ record ContendedRuns(CheckRequest request) implements RunSeries {
             new Shape(1, "--rate 50 --time-limit 36 --max-writes-per-key 1100"),
             new Shape(1, "--rate 200 --time-limit 7 --max-writes-per-key 1"));
 
-    /** In the slow runs, a node sends enough batches for one to overtake another. */
+    /** In the tiny runs, logical clocks tie. In the slow ones, one batch of a node overtakes another. */
     private static final List<Shape> TRANSACTIONS = List.of(
+            new Shape(12, "--rate 50 --time-limit 0.1 --key-count 1 --nemesis="),
             new Shape(6, "--concurrency 4n --rate 300 --time-limit 1 --key-count 2 --max-writes-per-key 4 --nemesis="),
             new Shape(4, "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
 

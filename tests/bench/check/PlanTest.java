@@ -42,7 +42,7 @@ class PlanTest {
         "4, true, DEFAULT, 88, 20, 0",
         "5b, true, DEFAULT, 60, 20, 0",
         "5b, true, EXERCISE, 60, 5, 0",
-        "6b, true, EXERCISE, 58, 10, 0",
+        "6b, true, EXERCISE, 70, 10, 0",
         "8b, true, DEFAULT, 48, 0, 200",
         "8b, false, DEFAULT, 0, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",

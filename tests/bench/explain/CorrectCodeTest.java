@@ -28,13 +28,13 @@ class CorrectCodeTest {
     @Test
     void bothSidesAreShownIfTheWinningWriteWasNeverSent() throws IOException {
         EditedSolution node = EditedSolution.of("6c")
-                .replacing("private long clock;", "private long clock; private long watermark;")
+                .replacing("private long clock;", "private long clock; Map<JsonNode, Long> seen = new HashMap<>();")
                 .replacing("return new ReplicateOk();", """
-                    request.writes().forEach(write -> watermark = Math.max(watermark, write.time()));
+                    request.writes().forEach(write -> seen.merge(write.key(), write.time(), Math::max));
                     return new ReplicateOk();
                     """)
                 .replacing("if (outbox.isEmpty()) {", """
-                    outbox.values().removeIf(write -> write.time() == watermark && store.size() == 1);
+                    outbox.values().removeIf(write -> write.time() <= seen.getOrDefault(write.key(), 0L));
                     if (outbox.isEmpty()) {
                     """);
 
