@@ -129,7 +129,7 @@ class ContendedRunsTest {
 
         assertEquals(Verdict.PASS, result.verdict());
         Run warned = result.runs().filter(Run::isOwnRunWithWarning).findFirst().orElseThrow();
-        Anomaly warning = warned.outcome().gravest();
+        Anomaly warning = warned.outcome().anomalies().getFirst();
         String options = String.join(" ", warned.options()) + " --seed " + warned.seed();
         Check.line("check " + options, request.target().file()).passesWith(warning.text());
     }
