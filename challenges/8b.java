@@ -116,6 +116,9 @@ class ReplicationNode extends ElectionNode {
     /** The time of the leader's next check, or null if none is scheduled. */
     private Duration nextQuorumCheck;
 
+    /** Whether that check ends the interval. The one before it comes halfway. */
+    private boolean isFinalCheck;
+
     private final MonotonicClock quorumClock = new MonotonicClock(this);
 
     ReplicationNode() {
@@ -316,7 +319,13 @@ class ReplicationNode extends ElectionNode {
     /** A leader that receives nothing can commit nothing, but its heartbeats would prevent an election. */
     private void checkQuorum() {
         responsive.retainAll(members());
-        if (responsive.size() > members().size() / 2) {
+        boolean hasQuorum = responsive.size() > members().size() / 2;
+        if (!isFinalCheck) {
+            scheduleFinalCheck();
+            if (!hasQuorum) {
+                otherMembers().forEach(peer -> go(() -> probe(peer)));
+            }
+        } else if (hasQuorum) {
             scheduleQuorumCheck();
         } else {
             resign();
@@ -324,10 +333,26 @@ class ReplicationNode extends ElectionNode {
     }
     // end::quorum[]
 
+    /** Asks for a reply, because a subclass may send heartbeats that get none. */
+    private void probe(String peer) {
+        try {
+            rpc(peer, new Status(), QUORUM_INTERVAL.dividedBy(2));
+            responsive.add(peer);
+        } catch (RpcError _) {
+            // The peer does not count towards the quorum.
+        }
+    }
+
     private void scheduleQuorumCheck() {
         responsive.clear();
         responsive.add(id());
-        nextQuorumCheck = quorumClock.now().plus(QUORUM_INTERVAL);
+        isFinalCheck = false;
+        nextQuorumCheck = quorumClock.now().plus(QUORUM_INTERVAL.dividedBy(2));
+    }
+
+    private void scheduleFinalCheck() {
+        isFinalCheck = true;
+        nextQuorumCheck = quorumClock.now().plus(QUORUM_INTERVAL.dividedBy(2));
     }
 
     /** The term and the vote stay, because this node must not vote again in the term that it won. */

@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -88,6 +91,20 @@ class RaftScenariosTest {
         cluster.runFor(ofSeconds(5));
 
         assertEquals(before, cluster.client(leader).call(new RaftCluster.Status()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8b-plain-heartbeats.java", "8b-own-acknowledgements.java"})
+    void theIdleLeaderOfASubclassStaysWithoutTheUsualReplies(String file) throws SourceProblem {
+        cluster = simulator.cluster(
+                3, NodeSource.read(Path.of("tests/raft/nodes", file)).load());
+        cluster.runFor(ofSeconds(1));
+        var before = cluster.client("n0").call(new RaftCluster.Status());
+
+        cluster.runFor(ofSeconds(10));
+
+        assertTrue(before.leader().isPresent());
+        assertEquals(before, cluster.client("n0").call(new RaftCluster.Status()));
     }
 
     @Test
