@@ -88,9 +88,18 @@ class StepRulesTest {
     }
 
     @Test
-    void furtherMessagesLeaveOutOnlyTheRulesThatCountMessages() {
+    void aPreVoteLeavesOutNoRule() {
         Check.line("check challenges/variants/8a-pre-vote.java --strict --seed 8")
-                .passesWith("1 of the 5 step rules did not apply, because the nodes send messages of their own");
+                .passes()
+                .omits("rule");
+    }
+
+    @Test
+    @FullRun
+    void anUnknownMessageMayCarryAnAcknowledgement() {
+        Check.line("check tests/raft/nodes/8b-own-acknowledgements.java --strict --seed 20")
+                .passes()
+                .omits("rule");
     }
 
     @Test

@@ -116,7 +116,7 @@ class AimedFaultsTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"AMBUSH", "MINORITIES", "OLD_MESSAGES", "CONFIRMATION", "STALL"})
+            names = {"AMBUSH", "MINORITIES", "OLD_MESSAGES", "CONFIRMATION", "STALL", "RETURNING_LEADER"})
     void hitsOnlyTheNodeOfTheMoment(Aim moment) {
         RandomFaults partitions = RandomFaults.of(Fault.PARTITION).withInterval(ofSeconds(2));
         List<FaultSchedule.Entry> random = faultsOfRun(partitions);

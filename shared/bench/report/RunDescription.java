@@ -39,6 +39,7 @@ public final class RunDescription {
             case CHASE -> "hitting each new leader or busy node";
             case CONGESTED_CHASE -> "hitting each new leader or busy node while messages are late";
             case OLD_MESSAGES -> "delivering old messages again";
+            case RETURNING_LEADER -> "bringing a replaced leader back, with its old messages";
             case LONG_OUTAGES -> "cutting off a node for minutes as it confirms a request";
             case DIVERGENCE -> "hitting each new leader while messages are late, on many keys";
             case AMBUSH, STALLS -> "hitting nodes in the middle of a request";

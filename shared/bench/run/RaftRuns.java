@@ -32,6 +32,19 @@ record RaftRuns() implements StageRuns {
     /** Enough for an election and some reads. */
     static final Duration SHORT_OUTAGE = Duration.ofSeconds(6);
 
+    /** In the stages with a log, these take the place of a chase each. */
+    private static final int FIRST_RETURNING_LEADER = 20;
+
+    private static final int FIRST_CROWDED_CHASE = 23;
+
+    /** A client waits for one operation at a time, so a backlog longer than a batch takes this many clients. */
+    private static final int CROWD_PER_NODE = 48;
+
+    private static final double CROWD_RATE = 400;
+    private static final Duration CROWDED_LENGTH = Duration.ofSeconds(4);
+    private static final Duration RETURNS_LENGTH = Duration.ofSeconds(45);
+    private static final double RETURNS_RATE = 25;
+
     private static final int RUNS = 200;
 
     /** A node that returns must catch up before the deadline, even if that takes one slow heartbeat per operation. */
@@ -87,8 +100,34 @@ record RaftRuns() implements StageRuns {
             case FIRST_OLD_MESSAGES ->
                 Optional.of(oldMessages(
                         draw, Chance.oneOf(List.of(3, 5), draw.random()), StressStyle.OLD_MESSAGES.essentialFaults()));
+            case FIRST_RETURNING_LEADER -> hasLog(draw) ? Optional.of(returningLeader(draw)) : Optional.empty();
+            case FIRST_CROWDED_CHASE -> hasRoomForCrowd(draw) ? Optional.of(crowdedChase(draw)) : Optional.empty();
             default -> Optional.empty();
         };
+    }
+
+    private static boolean hasLog(Draw draw) {
+        return !draw.official().workload().name().equals("election");
+    }
+
+    /** A disk quota is meant for the sessions and the backlog of a few clients. */
+    private static boolean hasRoomForCrowd(Draw draw) {
+        return hasLog(draw) && draw.official().options().diskQuotaKib() == null;
+    }
+
+    private static Trial returningLeader(Draw draw) {
+        var stress = new Stress(draw.seed(), SHORT_OUTAGE, RETURNS_LENGTH, true, StressStyle.RETURNING_LEADER);
+        return stressedThroughout(draw, 5, RETURNS_RATE, stress.style().essentialFaults(), stress);
+    }
+
+    private static Trial crowdedChase(Draw draw) {
+        Options options = draw.official()
+                .options()
+                .scaledTo(3, 3 * CROWD_PER_NODE, CROWD_RATE, CROWDED_LENGTH)
+                .struckBy(false, StressStyle.CHASE.essentialFaults());
+        return draw.official()
+                .with(options)
+                .with(new Stress(draw.seed(), SHORT_OUTAGE, CROWDED_LENGTH, true, StressStyle.CHASE));
     }
 
     private static Trial failover(Draw draw) {

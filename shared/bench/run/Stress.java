@@ -54,6 +54,7 @@ public record Stress(long seed, Duration pace, Duration faultsEnd, boolean requi
                 case AMBUSH -> Set.of(Aim.AMBUSH);
                 case FAILOVER -> Set.of(Aim.MINORITIES);
                 case OLD_MESSAGES -> Set.of(Aim.CHASE, Aim.OLD_MESSAGES);
+                case RETURNING_LEADER -> Set.of(Aim.RETURNING_LEADER);
                 case STALLS -> Set.of(Aim.STALL);
                 case LONG_OUTAGES -> Set.of(Aim.CONFIRMATION);
                 default -> Set.of(Aim.CHASE);

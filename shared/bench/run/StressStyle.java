@@ -9,9 +9,10 @@ import java.util.random.RandomGenerator;
 import sim.fault.Aim;
 import sim.fault.Fault;
 import sim.nemesis.Minorities;
+import sim.nemesis.ReturningLeader;
 
 /**
- * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last five come only from
+ * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last six come only from
  * a {@linkplain StageRuns stage's own runs}.
  */
 public enum StressStyle {
@@ -46,7 +47,9 @@ public enum StressStyle {
     /** Outages of minutes, each just after {@linkplain Aim#CONFIRMATION a confirmation}. */
     LONG_OUTAGES,
     /** Nodes {@linkplain Aim#STALL stall} for nearly as long as their clients wait. */
-    STALLS;
+    STALLS,
+    /** A leader loses a backlog, {@linkplain Aim#RETURNING_LEADER leads again}, and gets the old replies. */
+    RETURNING_LEADER;
 
     private static final List<StressStyle> CYCLE = List.of(
             PACED, CHASE, RECOVERY, PACED, CHASE, RECOVERY, AMBUSH, CHASE, RECOVERY, CONGESTED_CHASE, CHASE, AMBUSH);
@@ -71,6 +74,7 @@ public enum StressStyle {
             case AMBUSH -> Set.of(Fault.PARTITION, Fault.DUPLICATION, Fault.CLOCK, Fault.POWER_LOSS);
             case CONGESTED_CHASE, DIVERGENCE -> Set.of(Fault.PARTITION, Fault.REORDERING);
             case FAILOVER -> Minorities.KINDS;
+            case RETURNING_LEADER -> ReturningLeader.KINDS;
         };
     }
 
@@ -84,8 +88,10 @@ public enum StressStyle {
     }
 
     <A> Generator<A> generator(Workload<A> workload, Options options, RandomGenerator random) {
-        return this == FAILOVER || this == DIVERGENCE || this == LONG_OUTAGES || this == STALLS
-                ? workload.manyKeysGenerator(options, random)
-                : workload.stressGenerator(options, random);
+        return switch (this) {
+            case FAILOVER, DIVERGENCE, LONG_OUTAGES, STALLS, RETURNING_LEADER ->
+                workload.manyKeysGenerator(options, random);
+            default -> workload.stressGenerator(options, random);
+        };
     }
 }

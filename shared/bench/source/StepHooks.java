@@ -10,6 +10,9 @@ public final class StepHooks {
         /** The task is about to put an entry into its log. This may be called more than once for the entry. */
         default void storing(long index, Object entry) {}
 
+        /** The task is about to remove elements from some list, or has just done so. */
+        default void removing() {}
+
         /** The task has changed some map, or something else that may hold a {@code matchIndex}. */
         default void changedContainer() {}
 
@@ -39,6 +42,10 @@ public final class StepHooks {
 
     public static void storing(long index, Object entry) {
         listener().storing(index, entry);
+    }
+
+    public static void removing() {
+        listener().removing();
     }
 
     public static void changedContainer() {

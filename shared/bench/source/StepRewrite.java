@@ -33,6 +33,7 @@ final class StepRewrite implements CodeTransform {
     private static final ClassDesc STARTER = ClassDesc.of(Starter.class.getName());
     private static final Pattern CONTAINER_CHANGE = Pattern.compile(
             ".*Map\\.(put.*|remove|clear|merge|compute.*|replace.*)|.*List\\.set|.*/Atomic\\w+\\.(set|.*And.*)");
+    private static final Pattern REMOVAL = Pattern.compile(".*(List|Iterator)\\.(clear|remove.*|retainAll|poll.*)");
 
     private final boolean storesEntry;
     private final boolean appliesCommand;
@@ -90,10 +91,15 @@ final class StepRewrite implements CodeTransform {
                 return;
             }
         }
+        if (element instanceof InvokeInstruction invoked
+                && REMOVAL.matcher(nameOf(invoked)).matches()) {
+            call(code, "removing");
+            call(code.with(element), "removing");
+            return;
+        }
         code.with(element);
         if (element instanceof InvokeInstruction invoked) {
-            String method =
-                    invoked.owner().asInternalName() + "." + invoked.name().stringValue();
+            String method = nameOf(invoked);
             if (CONTAINER_CHANGE.matcher(method).matches()) {
                 call(code, "changedContainer");
             } else if (appliesCommand && method.equals("java/util/function/Function.apply")) {
@@ -102,6 +108,10 @@ final class StepRewrite implements CodeTransform {
         } else if (mayStoreMatchIndex(element)) {
             call(code, "changedContainer");
         }
+    }
+
+    private static String nameOf(InvokeInstruction invoked) {
+        return invoked.owner().asInternalName() + "." + invoked.name().stringValue();
     }
 
     private boolean mayStoreMatchIndex(CodeElement element) {

@@ -71,7 +71,21 @@ final class Coverage {
     }
 
     boolean allows(StepRule.Ban<?> ban) {
-        return replaced.isEmpty() || ban.appliesWithout(replaced.keySet());
+        return replaced.isEmpty() || ban.appliesWithout(missedBy(ban.rule(), replaced.keySet()));
+    }
+
+    /** A message of the nodes' own turns a rule off only if it may have taken the place of what the rule counts. */
+    private Set<Part> missedBy(StepRule rule, Set<Part> missing) {
+        Set<Part> missed = EnumSet.noneOf(Part.class);
+        missed.addAll(missing);
+        if (rule.evidence().stream().allMatch(part -> (has(part) && hasSeen(part)) || !part.isIn(stage))) {
+            missed.remove(Part.MESSAGES);
+        }
+        return missed;
+    }
+
+    private boolean isAffected(StepRule rule, Set<Part> missing) {
+        return missedBy(rule, missing).stream().anyMatch(rule::uses);
     }
 
     /** Names the rules that did not apply, and says why. */
@@ -82,13 +96,13 @@ final class Coverage {
         var missing = new EnumMap<>(expected);
         missing.keySet().removeIf(part -> seen.contains(part) || !part.isIn(stage));
         missing.putAll(replaced);
-        missing.keySet().removeIf(part -> rules.stream().noneMatch(rule -> rule.uses(part)));
+        missing.keySet().removeIf(part -> rules.stream().noneMatch(rule -> isAffected(rule, Set.of(part))));
         if (missing.isEmpty()) {
             return Optional.empty();
         }
         List<String> names = rules.stream()
-                .filter(rule -> missing.keySet().stream().anyMatch(rule::uses))
-                .map(rule -> rule.name() + (rule.appliesWithout(missing.keySet()) ? " (in part)" : ""))
+                .filter(rule -> isAffected(rule, missing.keySet()))
+                .map(rule -> rule.name() + (rule.appliesWithout(missedBy(rule, missing.keySet())) ? " (in part)" : ""))
                 .toList();
         String reasons = missing.values().stream().distinct().collect(Collectors.joining(", and "));
         return Optional.of("%d of the %d %s, because the nodes %s. They are: %s"

@@ -50,14 +50,8 @@ final class DiskRules {
     private static final StepRule OWN_COPY_SAVED = new StepRule(
                     "8c", "own copy", "A leader counts its own copy of an entry only once it is on its disk.")
             .keptBy("putEntry", "persist", "rewriteFile")
-            .assumes(
-                    Part.ROLE,
-                    Part.LOG,
-                    Part.COMMIT_INDEX,
-                    Part.ACKNOWLEDGEMENTS,
-                    Part.FILE,
-                    Part.MESSAGES,
-                    Part.CONFIGURATIONS)
+            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.FILE, Part.CONFIGURATIONS)
+            .allowsOwnMessagesBeside(Part.LOG, Part.ACKNOWLEDGEMENTS, Part.CONFIGURATIONS)
             .forbids(
                     Step.LeaderCommitted.class,
                     step -> step.index() > step.indexOnMajority(step.node().savedIndex()),

@@ -56,7 +56,8 @@ public final class ElectionRules {
                     "counting votes",
                     "A candidate becomes leader only with this term's votes from a majority of the members.")
             .keptBy("startElection")
-            .assumes(Part.ROLE, Part.VOTE_MESSAGES, Part.MESSAGES, Part.CONFIGURATIONS)
+            .assumes(Part.ROLE, Part.VOTE_MESSAGES, Part.CONFIGURATIONS)
+            .allowsOwnMessagesBeside(Part.VOTE, Part.VOTE_MESSAGES, Part.CONFIGURATIONS)
             .forbids(
                     Step.Elected.class,
                     step -> !step.node().isMajority(step.node().voters()),

@@ -8,11 +8,13 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /** Turns the entries that one incarnation stores into steps. */
-record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean membersChange) {
+record EntrySteps(Replica node, Referee referee, FieldSteps fields, RemovalSteps removals, boolean membersChange) {
 
     void storing(long index, Reflected stored, NodeTask task) {
         Entry entry = read(index, stored);
         node.storing(index);
+        removals.storing(entry.position(), task);
+        referee.coverage().saw(Part.LOG);
         if (referee.story().isKept()) {
             String verb = index <= node.log().lastIndex() ? "cuts its log to store " : "stores ";
             List<String> topics = task.isRecovery() ? List.of() : topicsOf(entry.position());
@@ -72,6 +74,7 @@ record EntrySteps(Replica node, Referee referee, FieldSteps fields, boolean memb
                 && arguments.getFirst() instanceof JsonNode json
                 && json.size() == 2
                 && !json.path(Starter.MEMBERS.json()).isEmpty()) {
+            referee.coverage().saw(Part.CONFIGURATIONS);
             return Optional.of(new TreeSet<>(json.path(Starter.MEMBERS.json())
                     .valueStream()
                     .map(member -> member.asString(""))

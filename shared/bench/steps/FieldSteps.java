@@ -40,6 +40,9 @@ final class FieldSteps {
 
     /** The field may belong to another object than the node, or have kept its value. */
     void assigned(Starter field, NodeTask task) {
+        if (field == Starter.CURRENT_TERM && !task.isRecovery()) { // A reply of the old term may still await the disk.
+            node.hearsay().logEnded(node.id(), node.log().last());
+        }
         node.reread(field);
         switch (field) {
             case ROLE, VOTED_FOR, LEADER -> textAssigned(field, task);
@@ -56,7 +59,7 @@ final class FieldSteps {
         return switch (value) {
             case Long number -> number.equals(numbers.get(field));
             case Enum<?> constant -> constant.name().equals(texts.get(field));
-            case String text -> text.equals(texts.get(field));
+            case String text -> field != Starter.VOTED_FOR && text.equals(texts.get(field));
             case null, default -> false;
         };
     }
@@ -67,6 +70,10 @@ final class FieldSteps {
         }
         String after = node.fields().text(field);
         String before = texts.put(field, after);
+        if (field == Starter.VOTED_FOR) {
+            coverage.saw(Part.VOTE);
+            node.hearsay().voted(node.id(), after);
+        }
         if (after.equals(before) || task.isRecovery()) {
             return;
         }

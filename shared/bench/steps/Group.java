@@ -14,6 +14,7 @@ final class Group {
     private record Election(String winner, Position endOfLog) {}
 
     private final Map<Long, Election> elections = new HashMap<>();
+    private final Map<Long, Hearsay> hearsayByTerm = new HashMap<>();
     private final Map<Position, Entry> entries = new HashMap<>();
     private final List<Position> committed = new ArrayList<>(List.of(Position.START));
     private final NavigableMap<Long, Set<String>> committedMembers = new TreeMap<>();
@@ -48,6 +49,14 @@ final class Group {
         return Optional.ofNullable(entries.get(position));
     }
 
+    Position before(Position entry) {
+        return original(entry).map(Entry::previous).orElse(Position.START);
+    }
+
+    Hearsay hearsayIn(long term) {
+        return hearsayByTerm.computeIfAbsent(term, _ -> new Hearsay());
+    }
+
     /** Whether the leader of this term, which must have one, had the entry. */
     boolean isInLogOfLeader(long term, Position entry) {
         return entry.term() == term || follows(elections.get(term).endOfLog(), entry);
@@ -60,7 +69,7 @@ final class Group {
             if (isCommitted(found)) {
                 return isCommitted(entry);
             }
-            found = original(found).map(Entry::previous).orElse(Position.START);
+            found = before(found);
         }
         return found.equals(entry);
     }

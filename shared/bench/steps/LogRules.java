@@ -74,14 +74,21 @@ public final class LogRules {
                             && dropsNeededEntries(step),
                     step -> "cut its log of %d entries to store %s, which it already had"
                             .formatted(
-                                    step.node().log().lastIndex(), step.entry().position()));
+                                    step.node().log().lastIndex(), step.entry().position()))
+            .forbids(
+                    Step.Removed.class,
+                    step -> !conflictsWithLeader(step.node(), step.first()),
+                    step -> "cut its log of %d entries and lost %s, which was in no conflict with a leader's log"
+                            .formatted(step.lastIndex(), step.first()),
+                    Part.ROLE);
 
     private static final StepRule TRUE_ACKNOWLEDGEMENT = new StepRule(
                     "8b",
                     "acknowledgements",
                     "A follower acknowledges an index only in the leader's term, and only if it knows that its log"
                             + " equals the leader's up to there.")
-            .assumes(Part.ROLE, Part.ACKNOWLEDGEMENTS, Part.MESSAGES)
+            .assumes(Part.ROLE, Part.ACKNOWLEDGEMENTS)
+            .allowsOwnMessagesBeside(Part.APPENDS)
             .forbids(
                     Step.Acknowledged.class,
                     step -> step.term() > step.node().term(),
@@ -110,7 +117,8 @@ public final class LogRules {
                     "match index",
                     "A leader raises a follower's `matchIndex` only to what that follower has acknowledged in this"
                             + " term.")
-            .assumes(Part.ROLE, Part.MATCH_INDEX, Part.ACKNOWLEDGEMENTS, Part.SNAPSHOT_MESSAGES, Part.MESSAGES)
+            .assumes(Part.ROLE, Part.MATCH_INDEX, Part.ACKNOWLEDGEMENTS, Part.SNAPSHOT_MESSAGES)
+            .allowsOwnMessagesBeside(Part.LOG, Part.ACKNOWLEDGEMENTS)
             .keptBy("receiveReply")
             .forbids(
                     Step.MatchIndexRaised.class,
@@ -123,7 +131,8 @@ public final class LogRules {
                     "8b",
                     "counting copies",
                     "A leader commits only what a majority of the members has acknowledged in this term.")
-            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.MESSAGES, Part.CONFIGURATIONS)
+            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.CONFIGURATIONS)
+            .allowsOwnMessagesBeside(Part.LOG, Part.ACKNOWLEDGEMENTS, Part.CONFIGURATIONS)
             .forbids(
                     Step.LeaderCommitted.class,
                     step -> step.index() > step.indexOnMajority(),
@@ -133,7 +142,8 @@ public final class LogRules {
     /** Section 5.4.2 allows an exception for an entry that every member has. */
     private static final StepRule OWN_TERM = new StepRule(
                     "8b", "old entries", "A leader counts copies only for entries of its own term.")
-            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.MESSAGES, Part.CONFIGURATIONS)
+            .assumes(Part.ROLE, Part.LOG, Part.COMMIT_INDEX, Part.ACKNOWLEDGEMENTS, Part.CONFIGURATIONS)
+            .allowsOwnMessagesBeside(Part.LOG, Part.ACKNOWLEDGEMENTS, Part.CONFIGURATIONS)
             .forbids(
                     Step.LeaderCommitted.class,
                     step -> step.node().log().at(step.index()).term()
@@ -184,6 +194,10 @@ public final class LogRules {
         Log log = step.node().log();
         boolean isLate = log.has(step.endOfMessage()) && step.endOfMessage().index() < log.lastIndex();
         return isLate || step.index() <= step.node().commitIndex();
+    }
+
+    private static boolean conflictsWithLeader(Replica node, Position entry) {
+        return node.group().leaderOf(node.term()).isPresent() && !node.group().isInLogOfLeader(node.term(), entry);
     }
 
     /** Among three members, a follower and its leader are a majority, so the follower can know first. */

@@ -36,7 +36,8 @@ final class MembershipRules {
     private static final StepRule CONFIRM_COMMITTED = new StepRule(
                     "8e", "confirmed change", "A node confirms a change only after it is committed in the log.")
             .keptBy("changeTo")
-            .assumes(Part.CONFIGURATIONS, Part.MESSAGES)
+            .assumes(Part.CONFIGURATIONS)
+            .allowsOwnMessagesBeside(Part.CONFIGURATIONS)
             .forbids(
                     Step.ChangeConfirmed.class,
                     step -> step.isAddition()

@@ -75,6 +75,9 @@ final class MessageSteps {
         String type = sent.message().type();
         long term = body.path(Starter.TERM.json()).asLong(node.term());
         Starter name = coverage.message(type);
+        if (!node.isLeader() && !sent.involvesClient()) {
+            node.hearsay().logEnded(node.id(), node.log().last());
+        }
         if (name == Starter.REQUEST_VOTE || name == Starter.REQUEST_VOTE_REPLY) {
             sentInElection(name, term, sent, task);
         } else if (LEADER_TYPES.contains(name)) {
@@ -86,9 +89,17 @@ final class MessageSteps {
         } else if (type.endsWith("_member_ok") && type.equals(task.type() + "_ok")) {
             note(task, "confirms it", Optional.of(sent), List.of());
             referee.judge(new Step.ChangeConfirmed(node, task.field("node").asString(""), type.startsWith("add")));
-        } else if (name == Starter.UNKNOWN && !body.has("in_reply_to") && !isKnownRequest(type)) {
+        } else if (name == Starter.UNKNOWN && isOwn(sent, task)) {
             coverage.doWithout(Part.MESSAGES, "send messages of their own, such as " + type);
+            node.hearsay().sentTo(sent.dest());
+            node.hearsay().voted(node.id(), node.ballot().candidate());
         }
+    }
+
+    private boolean isOwn(Envelope sent, NodeTask task) {
+        return sent.message().body().has("in_reply_to")
+                ? !coverage.has(Part.MESSAGES) && !sent.involvesClient() && !isKnownRequest(task.type())
+                : !isKnownRequest(sent.message().type());
     }
 
     private boolean isKnownRequest(String type) {

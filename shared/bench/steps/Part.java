@@ -25,7 +25,7 @@ enum Part {
         node.notice(Starter.REQUEST_VOTE_REPLY).require(Starter.TERM, Starter.VOTE_GRANTED);
     }),
     HEARTBEATS("8a", node -> node.notice(Starter.HEARTBEAT).require(Starter.TERM)),
-    /** Votes and acknowledgements travel only in the starter's messages. */
+    /** The nodes send only the starter's messages. Most rules can do without this part: see {@link Hearsay}. */
     MESSAGES("8.|9.", _ -> {}),
     CANDIDATE_LOG(
             "8[b-e]|9.",

@@ -123,6 +123,9 @@ final class Replica {
                 || promises.ballotIn(term()).candidate().equals(id)) {
             voters.add(id);
         }
+        if (!coverage.has(Part.MESSAGES)) {
+            voters.addAll(hearsay().votersFor(id));
+        }
         return voters;
     }
 
@@ -133,7 +136,9 @@ final class Replica {
 
     /** Whether the node has any grounds to think that the leader of its term has this entry too. */
     boolean hasHeardOf(Position entry) {
-        return entry.term() == term() || entry.index() <= Math.max(commitIndex(), current.lastOfferedIndex);
+        return entry.term() == term()
+                || entry.index() <= Math.max(commitIndex(), current.lastOfferedIndex)
+                || hearsay().mayHaveReached(id);
     }
 
     void won() {
@@ -153,7 +158,19 @@ final class Replica {
     }
 
     long acknowledgedBy(String follower) {
-        return current.acknowledged.getOrDefault(follower, 0L);
+        long acknowledged = current.acknowledged.getOrDefault(follower, 0L);
+        if (coverage.has(Part.MESSAGES) || !current.hasWon) {
+            return acknowledged;
+        }
+        Position shared = hearsay().endOfLog(follower);
+        while (shared.index() > acknowledged && !log.has(shared)) {
+            shared = group.before(shared);
+        }
+        return Math.max(acknowledged, shared.index());
+    }
+
+    Hearsay hearsay() {
+        return group.hearsayIn(term);
     }
 
     /** Returns the committed configuration and any later ones. Designs differ in which of them they act on. */

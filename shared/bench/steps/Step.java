@@ -103,6 +103,9 @@ sealed interface Step
         }
     }
 
+    /** The node no longer has the entries from {@code first} to {@code lastIndex}, and no snapshot covers them. */
+    record Removed(Replica node, Position first, long lastIndex) implements OfLog {}
+
     /**
      * The node confirms its log up to an index to the leader of a term.
      *

@@ -21,6 +21,7 @@ public final class StepJudge implements NodeObserver {
             Replica node,
             FieldSteps fields,
             EntrySteps entries,
+            RemovalSteps removals,
             MessageSteps messages,
             Optional<MatchIndexSteps> matchIndexes) {}
 
@@ -91,10 +92,12 @@ public final class StepJudge implements NodeObserver {
         var node = new Replica(
                 id, fields, coverage, groups.computeIfAbsent(membersOf(fields), Group::new), promises.get(id));
         var fieldSteps = new FieldSteps(node, referee);
+        var removals = new RemovalSteps(node, referee);
         return new Watched(
                 node,
                 fieldSteps,
-                new EntrySteps(node, referee, fieldSteps, stage.equals("8e")),
+                new EntrySteps(node, referee, fieldSteps, removals, stage.equals("8e")),
+                removals,
                 new MessageSteps(node, referee, fieldSteps),
                 coverage.has(Part.MATCH_INDEX)
                         ? Optional.of(new MatchIndexSteps(
@@ -131,6 +134,7 @@ public final class StepJudge implements NodeObserver {
         }
         var task = new NodeTask(id, message, coverage, engine.loop());
         var hooks = new TaskHooks(id, task);
+        hooks.settleRemovals();
         if (task.handlesRaftMessage()) {
             hooks.look(node -> {
                 node.messages().received(task);
@@ -150,6 +154,7 @@ public final class StepJudge implements NodeObserver {
     @Override
     public void sent(Envelope message) {
         if (StepHooks.listener() instanceof TaskHooks hooks) {
+            hooks.settleRemovals();
             hooks.look(node -> node.messages().sent(message, hooks.task));
             if (commands.isPresent() && message.involvesClient()) {
                 hooks.lookAtShards((steps, _) -> steps.repliedToClient(message, hooks.task));
@@ -240,7 +245,14 @@ public final class StepJudge implements NodeObserver {
             }
         }
 
+        void settleRemovals() {
+            if (incarnation.watched != null && !incarnation.watched.removals().isSettled()) {
+                look(Part.LOG, node -> node.removals().settle(task));
+            }
+        }
+
         void ended() {
+            settleRemovals();
             Watched watched = incarnation.watched;
             if (watched != null && watched.fields().isSettled() && !task.mayRestoreSnapshot()) {
                 return;
@@ -256,7 +268,16 @@ public final class StepJudge implements NodeObserver {
             coverage.saw(Part.TERM); // Any hook shows that the code has them all.
             Watched watched = incarnation.watched;
             if (watched == null || !watched.fields().isKnown(field, value)) {
+                removing(); // The node may have assigned a shorter list.
                 look(node -> node.fields().assigned(field, task));
+                removing();
+            }
+        }
+
+        @Override
+        public void removing() {
+            if (incarnation.watched != null && coverage.has(Part.LOG)) {
+                incarnation.watched.removals().compare(task);
             }
         }
 

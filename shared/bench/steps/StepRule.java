@@ -41,6 +41,7 @@ public final class StepRule {
     private final List<Ban<?>> bans = new ArrayList<>();
     private final Set<Part> assumptions = EnumSet.of(Part.TERM);
     private final Set<Part> sources = EnumSet.noneOf(Part.class);
+    private final Set<Part> evidence = EnumSet.noneOf(Part.class);
     private List<String> methods = List.of();
 
     StepRule(String stage, String name, String sentence) {
@@ -91,6 +92,16 @@ public final class StepRule {
     StepRule assumes(Part... parts) {
         assumptions.addAll(List.of(parts));
         return this;
+    }
+
+    /** The following bans apply to nodes with messages of their own only once the nodes have used these parts. */
+    StepRule allowsOwnMessagesBeside(Part... parts) {
+        evidence.addAll(List.of(parts));
+        return assumes(Part.MESSAGES);
+    }
+
+    Set<Part> evidence() {
+        return evidence;
     }
 
     /** Names the starter's methods that keep the rule, if they may have returned by the time that it breaks. */

@@ -34,5 +34,10 @@ public enum Aim {
     /** The node confirms a client's request. It is cut off for one interval, and so is each group. This needs partitions. */
     CONFIRMATION,
     /** The node is about to get a peer's reply for a client's request. It pauses for one interval. This needs pauses. */
-    STALL
+    STALL,
+    /**
+     * The node leads. It is cut off with one follower, replaced, elected again, and given that follower's old messages.
+     * This needs five nodes, partitions, loss and duplication.
+     */
+    RETURNING_LEADER
 }

@@ -90,6 +90,10 @@ public final class Nemesis {
             intercept(new Stalls(context));
             return;
         }
+        if (faults.aims().contains(Aim.RETURNING_LEADER) && faults.kinds().containsAll(ReturningLeader.KINDS)) {
+            intercept(new ReturningLeader(context));
+            return;
+        }
         if (faults.aims().contains(Aim.MINORITIES)) {
             if (GroupOutages.groupsOf(engine).size() > 1) {
                 intercept(new GroupOutages(context));

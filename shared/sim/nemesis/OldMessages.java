@@ -11,10 +11,8 @@ import sim.engine.Departure;
 import sim.engine.Engine;
 import sim.engine.Envelope;
 import sim.engine.Network;
-import sim.fault.Act;
 import sim.fault.Aim;
 import sim.fault.Chance;
-import sim.fault.Fault;
 
 /**
  * Delivers old messages again, just after their receiver has changed a label, marked a moment or served a client.
@@ -90,11 +88,7 @@ final class OldMessages implements Network.Interceptor {
         }
         readyNanos.put(occasion, nowNanos + PAUSE.toNanos());
         for (Sample sample : samplesOf(occasion.node()).values()) {
-            Departure old = Chance.oneOf(sample.kept, random);
-            Act duplication = old.fault(Fault.DUPLICATION, List.of(0L, nowNanos - old.timeNanos()));
-            if (!context.faults().omitted().contains(duplication)) {
-                engine.network().repeat(old, duplication);
-            }
+            context.repeat(Chance.oneOf(sample.kept, random));
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
+import sim.engine.Departure;
 import sim.engine.Engine;
 import sim.fault.Act;
 import sim.fault.Chance;
@@ -31,6 +32,15 @@ final class RecurringFault {
             return nemesis.isStopped()
                     || engine.loop().nanoTime() >= endNanos
                     || engine.currentNodeIds().isEmpty();
+        }
+
+        /** Delivers an old message again, unless the shrinker has left that out. */
+        void repeat(Departure old) {
+            Act duplication =
+                    old.fault(Fault.DUPLICATION, List.of(0L, engine.loop().nanoTime() - old.timeNanos()));
+            if (!faults.omitted().contains(duplication)) {
+                engine.network().repeat(old, duplication);
+            }
         }
 
         /** Begins a fault that ends by itself, unless the time for faults is over or the shrinker has left it out. */
