@@ -51,9 +51,8 @@ class ClassicBugsTest {
     }
 
     private static EditedSolution withOwnMessage(EditedSolution node) {
-        return node.replacing(
-                        "ElectionNode() {",
-                        "record Hello() implements Notice {} ElectionNode() { on(Hello.class, _ -> {});")
+        return node.replacing("record Status()", "record Hello() implements Notice {} record Status()")
+                .replacing("on(Status.class,", "on(Hello.class, _ -> {}); on(Status.class,")
                 .replacing("votes.clear();", "votes.clear(); peers().forEach(peer -> send(peer, new Hello()));");
     }
 

@@ -9,7 +9,6 @@ import java.util.random.RandomGenerator;
 import sim.fault.Aim;
 import sim.fault.Fault;
 import sim.nemesis.Minorities;
-import sim.nemesis.ReturningLeader;
 
 /**
  * The kinds of stress run. The seeds take them in turn, so that a few seeds cover them all. The last six come only from
@@ -74,7 +73,7 @@ public enum StressStyle {
             case AMBUSH -> Set.of(Fault.PARTITION, Fault.DUPLICATION, Fault.CLOCK, Fault.POWER_LOSS);
             case CONGESTED_CHASE, DIVERGENCE -> Set.of(Fault.PARTITION, Fault.REORDERING);
             case FAILOVER -> Minorities.KINDS;
-            case RETURNING_LEADER -> ReturningLeader.KINDS;
+            case RETURNING_LEADER -> Set.of(Fault.PARTITION, Fault.LOSS, Fault.DUPLICATION);
         };
     }
 

@@ -22,8 +22,8 @@ import sim.fault.Fault;
  * Makes a leader lose a backlog and lead again, and then gives it the old messages about that backlog. This needs no
  * hints and no names: the leader is the busiest sender once clients are served.
  */
-public final class ReturningLeader implements Network.Interceptor {
-    public static final Set<Fault> KINDS = Set.of(Fault.PARTITION, Fault.LOSS, Fault.DUPLICATION);
+final class ReturningLeader implements Network.Interceptor {
+    static final Set<Fault> KINDS = Set.of(Fault.PARTITION, Fault.LOSS, Fault.DUPLICATION);
 
     /** Some leaders step down within seconds, and others take that long to be elected. */
     private static final List<Duration> BACKLOG_LENGTHS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(5));
