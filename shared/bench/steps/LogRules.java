@@ -78,7 +78,7 @@ public final class LogRules {
             .forbids(
                     Step.Removed.class,
                     step -> !conflictsWithLeader(step.node(), step.first()),
-                    step -> "cut its log of %d entries and lost %s, which was in no conflict with a leader's log"
+                    step -> "cut its log of %d entries and lost %s, which did not conflict with the leader's log"
                             .formatted(step.lastIndex(), step.first()),
                     Part.ROLE);
 
