@@ -2,6 +2,7 @@ package node;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -12,7 +13,18 @@ final class RoundTrips {
     private static final long SHORTEST_NANOS = 500_000_000;
 
     /** Who is asked, and for what: a peer may do one thing at once, and take its time for another. */
-    private record Question(String dest, Class<?> type) {}
+    private record Question(String dest, Class<?> type) {
+        // The JVM would generate these two methods during a node's first request, which doubles its processor time.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Question that && Objects.equals(dest, that.dest) && type == that.type;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * Objects.hashCode(dest) + Objects.hashCode(type);
+        }
+    }
 
     /** What an answer usually takes, and when that was learned. */
     private record RoundTrip(long nanos, long learnedNanos) {}
