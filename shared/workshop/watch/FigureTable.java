@@ -57,7 +57,7 @@ final class FigureTable {
             lines.add(new Line(style(moved.get(figure)), text));
         }
         if (!changes.isEmpty()) {
-            lines.add(Line.aside("  Changes are in the mean of "
+            lines.add(Line.aside("  Changes are averages over "
                     + changes.getFirst().seeds() + " seeds, with a confidence interval."));
         }
         scoreboard.ifPresent(board -> board.notes().forEach(note -> lines.add(Line.aside("  " + note))));
