@@ -284,10 +284,11 @@ class SessionTest {
     @Test
     @Tag("long")
     @FullRun
-    void aNoteNamesTheRulesThatDoNotApply() {
-        open("8a", Path.of("challenges/variants/8a-pre-vote.java"));
+    void aNoteNamesTheRulesThatDoNotApply(@TempDir Path mine) throws IOException {
+        String renamed = Files.readString(Path.of("challenges/8a.java")).replace("votedFor", "ballot");
+        open("8a", Files.writeString(mine.resolve("8a.java"), renamed));
 
-        assertContains(at(0, new Command.Reload()).notes().toString(), "pre_vote", "counting votes");
+        assertContains(at(0, new Command.Reload()).notes().toString(), "did not apply", "votedFor");
     }
 
     @Test

@@ -65,6 +65,13 @@ class RaftStagesTest {
         assertFailsWith("filled its disk", check("8c --disk-quota 64"));
     }
 
+    /** This run brings a leader back, and has no clock fault, so the lease is correct in it. */
+    @Test
+    @FullRun
+    void repeatedRequestsDoNotMakeALeaderFlood() {
+        assertPasses(check("challenges/variants/8b-lease.java --stress --seed 92"));
+    }
+
     @Test
     @Tag("long")
     void aPlainCheckCatchesALeaseOnTheWallClock() {
@@ -102,7 +109,7 @@ class RaftStagesTest {
                 .withoutInvariantsAndHints()
                 .replacing("reply.term() == myTerm && reply.voteGranted()", "reply.voteGranted()");
 
-        assertFailsWith("was rejected because the key does not exist", node.check(workspace, "--no-story"));
+        assertFailsWith("cannot be linearized", node.check(workspace, "--no-story"));
     }
 
     @Test

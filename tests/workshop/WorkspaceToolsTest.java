@@ -115,7 +115,7 @@ class WorkspaceToolsTest {
     /** Returns a copy of the course, with no workspace and with a launcher that only prints its arguments. */
     private Path copiedCourse(String name) throws IOException {
         var course = Files.createDirectory(temp.resolve(name)).toRealPath();
-        for (var part : List.of("challenges", "shared/node", "shared/kv")) {
+        for (var part : List.of("challenges", "shared")) {
             try (Stream<Path> paths = Files.walk(COURSE.resolve(part))) {
                 for (var file : paths.filter(Files::isRegularFile).toList()) {
                     var copy = course.resolve(COURSE.relativize(file));

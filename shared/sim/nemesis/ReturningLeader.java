@@ -30,6 +30,9 @@ final class ReturningLeader implements Network.Interceptor {
 
     private static final Duration REPLAY_LENGTH = Duration.ofMillis(500);
 
+    /** A repeated request makes a correct leader send, which causes more repeats. Without a limit, that is a flood. */
+    private static final int MAX_REPEATS_PER_PHASE = 300;
+
     private enum Phase {
         /** The network is whole, until some node leads. */
         WAITING,
@@ -53,6 +56,7 @@ final class ReturningLeader implements Network.Interceptor {
     private final List<Departure> returnReplies = new ArrayList<>();
     private Phase phase = Phase.WAITING;
     private long phaseEndNanos;
+    private int repeats;
     private Optional<Act> cut = Optional.empty();
 
     /** Counts from the phase's first result for a client, because candidates send many messages too. */
@@ -175,7 +179,8 @@ final class ReturningLeader implements Network.Interceptor {
     }
 
     private void repeatOneOf(List<Departure> messages) {
-        if (!messages.isEmpty()) {
+        if (!messages.isEmpty() && repeats < MAX_REPEATS_PER_PHASE) {
+            repeats++;
             context.repeat(Chance.oneOf(messages, random));
         }
     }
@@ -187,6 +192,7 @@ final class ReturningLeader implements Network.Interceptor {
             default -> context.faults().interval();
         };
         phase = next;
+        repeats = 0;
         phaseEndNanos = engine.loop().nanoTime() + length.toNanos();
         hubs = Optional.empty();
         cut.ifPresent(context.nemesis()::end);
