@@ -43,7 +43,7 @@ final class CrashedCoordinator implements Scenario {
                 .solution("error 30", "Key 1 is still locked, so the read is aborted.");
 
         narration.step("n0 stays down, and time passes.");
-        cluster.runFor(ofMillis(6100));
+        cluster.runFor(ofMillis(5900));
         narration
                 .observe(readBoth(cluster))
                 .ask("Will key 1 get its 7?", "[7] [7]"::equals)
