@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import node.Json;
 
 /** The process in which a {@link WarmJudge} runs learners' code. It exits when its stdin is closed. */
 public final class JudgeWorker {
@@ -110,6 +111,7 @@ public final class JudgeWorker {
             // Not a message, so the WarmJudge quotes it if the verdict or the explanation is missing.
             replies.println("This may be a bug in the judge: " + e);
         }
+        Json.MAPPER.clearCaches(); // They would keep the classes of every submission loaded.
         setCancelled(false);
         replies.println(WorkerProtocol.encode(new WorkerProtocol.Idle(isReusable)));
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.process.Children;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import testing.CommandResult;
 import testing.FullRun;
 
 /** All tests share one judge, so each also shows that it works after whatever the previous node did. */
@@ -80,6 +83,28 @@ class WarmJudgeTest {
         String summary = judgeToTheEnd(node).summary();
 
         assertTrue(summary.contains("held across an await") && summary.endsWith("Stage1.java:13"), summary);
+    }
+
+    @Test
+    @FullRun
+    void theClassesOfAnOldSubmissionAreUnloaded() throws InterruptedException, IOException {
+        judgeToTheEnd(EchoNodes.doing("record OnlyInTheFirst() {} node.Json.MAPPER.readerFor(OnlyInTheFirst.class);"));
+        ProcessHandle worker = worker();
+        assertTrue(liveClasses(worker).contains("OnlyInTheFirst"));
+
+        int moreThanAreCached = 70;
+        for (int version = 0; version < moreThanAreCached; version++) {
+            judgeToTheEnd(EchoNodes.doing("int version = " + version + ";"));
+        }
+
+        assertFalse(liveClasses(worker).contains("OnlyInTheFirst"));
+    }
+
+    private static String liveClasses(ProcessHandle jvm) throws IOException {
+        String jcmd = Children.java().resolveSibling("jcmd").toString();
+        String pid = String.valueOf(jvm.pid());
+        CommandResult.of(List.of(jcmd, pid, "GC.run")).assertSucceedsWith();
+        return CommandResult.of(List.of(jcmd, pid, "VM.class_hierarchy")).assertSucceedsWith("JudgeWorker");
     }
 
     @Test
