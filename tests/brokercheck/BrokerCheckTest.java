@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import testing.CommandResult;
 import testing.FullRun;
 import testing.Jvm;
+import testing.Matrix;
 import testing.RealTime;
 
 /** Judges real brokers. */
@@ -37,19 +38,35 @@ final class BrokerCheckTest {
     @TempDir
     private Path folder;
 
+    /** A value of {@code --faults}, and the faults that the verdict must then report. */
+    private record Faults(String option, List<String> reported) {
+        static final Faults SLICE = new Faults("kill,partition", List.of("kill", "partition"));
+        static final Faults ALL = new Faults(
+                "all",
+                List.of(
+                        "whole-cluster kill",
+                        "partition",
+                        "connection reset",
+                        "disk stall",
+                        "wipe",
+                        "damaged replica"));
+    }
+
     /** The first round completes on any machine, and the long interval lets the clients get going before it. */
     @Test
     @Tag(RealTime.ALONE)
     void theBrokerPassesUnderFaults() throws IOException {
         var json = folder.resolve("result.json");
         var history = folder.resolve("history.edn");
+        Faults faults = Matrix.isFullRun() ? Faults.ALL : Faults.SLICE;
         var check = Check.line(
-                "check 7 --strict --faults=all --time-limit=30 --nemesis-interval=8",
+                "check 7 --strict --time-limit=30 --nemesis-interval=8",
+                "--faults=" + faults.option(),
                 "--json=" + json,
                 "--report=" + folder.resolve("report.html"),
                 "--history=" + history);
         assertEquals(ExitCodes.PASS, check.exit(), check::toString);
-        Stream.of("whole-cluster kill", "partition", "connection reset", "disk stall", "wipe", "damaged replica")
+        faults.reported()
                 .forEach(fault -> assertTrue(check.out().matches("(?s).* [1-9] " + fault + ".*"), check::toString));
 
         var result = Json.MAPPER.readTree(json).path("runs").path(0);
