@@ -111,7 +111,7 @@ public final class JudgeWorker {
             // Not a message, so the WarmJudge quotes it if the verdict or the explanation is missing.
             replies.println("This may be a bug in the judge: " + e);
         }
-        Json.MAPPER.clearCaches(); // They would keep the classes of every submission loaded.
+        Json.MAPPER.clearCaches(); // Otherwise Jackson keeps the classes of every submission loaded.
         setCancelled(false);
         replies.println(WorkerProtocol.encode(new WorkerProtocol.Idle(isReusable)));
     }

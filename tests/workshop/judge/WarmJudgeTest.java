@@ -92,7 +92,7 @@ class WarmJudgeTest {
         ProcessHandle worker = worker();
         assertTrue(liveClasses(worker).contains("OnlyInTheFirst"));
 
-        int moreThanAreCached = 70;
+        int moreThanAreCached = 70; // NodeSource keeps the 64 most recently used nodes loaded.
         for (int version = 0; version < moreThanAreCached; version++) {
             judgeToTheEnd(EchoNodes.doing("int version = " + version + ";"));
         }
