@@ -1,5 +1,6 @@
 package puzzles;
 
+import bench.run.Stages;
 import bench.run.Stage;
 import bench.source.NodeSource;
 import bench.source.Nodes;
@@ -48,11 +49,11 @@ final class Board {
         options = official.scaledTo(setup.nodeCount, clients, official.rate(), official.timeLimit());
         workload = Stage.workloadOf(puzzle.stage);
 
-        Task task = Task.of(puzzle.stage).orElseThrow();
+        Task task = Stages.task(puzzle.stage);
         rules.addAll(puzzle.rulesIn(task));
         assertions = task.ruleFor(Game.NODE_FAILURE).orElseThrow();
         rules.add(assertions);
-        stepRules = StepRule.upTo(puzzle.stage).stream()
+        stepRules = Stages.task(puzzle.stage).stepRules().stream()
                 .filter(step -> rules.stream().anyMatch(rule -> rule.sentence().equals(step.sentence())))
                 .toList();
 

@@ -1,5 +1,7 @@
 package cli;
 
+import bench.check.Plan;
+import bench.run.Strictness;
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
 import bench.check.RunLimit;
@@ -101,6 +103,11 @@ final class CheckCommand extends Verb {
                     + " does: server_msgs_per_op=10. May be repeated.")
     private Map<String, Double> limits = new LinkedHashMap<>();
 
+    @Option(
+            names = Plan.ALL_RUNS,
+            description = "Make the runs that grade an exercise with these options, and not only the official ones.")
+    private boolean allRuns;
+
     @Mixin
     private Arguments arguments;
 
@@ -121,6 +128,9 @@ final class CheckCommand extends Verb {
             for (CheckRequest request : requests) {
                 checked.add(searching.isAsked() ? printer.search(request, searching.time()) : check(request, printer));
                 files.update(checked);
+            }
+            if (!searching.isAsked()) {
+                printer.printOmissions(checked);
             }
             files.finish(checked, verbosity.isVerbose());
             files.writeReport(checked, table, printer.isInterrupted());
@@ -168,11 +178,23 @@ final class CheckCommand extends Verb {
             throw new UserError(
                     "--limit applies to the official run. Remove it, or --stress, --search and --schedule.");
         }
+        boolean choosesRuns = stress || searching.simulatorOption().isPresent() || strictness.level() == Strictness.OFFICIAL;
+        if (allRuns && (choosesRuns || files.wantsHistory() || !(choice instanceof SeedChoice.Default))) {
+            throw new UserError("--all-runs chooses the runs and their seeds. Remove it, or --seed, --seeds,"
+                    + " --test-count, --history, --official, --stress and --search.");
+        }
         if (files.wantsText() && searching.isAsked()) {
             throw new UserError("--text cannot write the results of --search. Use --json, or remove --search.");
         }
         onFailure.requireSimulation(processes.isOn());
         verbosity.requireCompatible();
+    }
+
+    private CheckRequest.Mode mode() {
+        if (allRuns) {
+            return CheckRequest.Mode.VERIFICATION;
+        }
+        return stress ? CheckRequest.Mode.STRESS : CheckRequest.Mode.DEFAULT;
     }
 
     private boolean isBroker() {
@@ -254,7 +276,7 @@ final class CheckCommand extends Verb {
                 .map(limit -> Limit.of(limit.getKey(), limit.getValue()).requireMeasuredIn(trials.getFirst()))
                 .toList();
         return CheckRequest.of(subject.replayedBy(run -> run.command(replayArguments)), judged, options)
-                .with(stress ? CheckRequest.Mode.STRESS : CheckRequest.Mode.DEFAULT)
+                .with(mode())
                 .within(added)
                 .until(seeds.stopRule())
                 .keepingHistories(files.wantsHistory());

@@ -1,5 +1,6 @@
 package cli;
 
+import bench.check.Omission;
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
 import bench.check.Checks;
@@ -101,6 +102,16 @@ final class CheckPrinter {
                     result.measured(), CheckSummary.of(result).remarks()));
         }
         return result;
+    }
+
+    /** Says once what the checks that passed have left out. */
+    void printOmissions(List<Checked> checked) {
+        checked.stream()
+                .map(Checked::result)
+                .filter(result -> result.verdict() == Verdict.PASS)
+                .flatMap(result -> Omission.note(result.request()).stream())
+                .distinct()
+                .forEach(note -> print("    " + note));
     }
 
     private void printStressNote(Run decisive) {

@@ -1,5 +1,6 @@
 package cli;
 
+import java.util.Objects;
 import bench.check.ProcessRunner;
 import bench.check.Program;
 import bench.check.SideBySide;
@@ -61,7 +62,7 @@ final class ProcessOptions {
             paramLabel = "N",
             description =
                     "With processes: how many seeds run at the same time. Default: up to 4, as far as the cores allow;"
-                            + " 1 with a --log option.")
+                            + " 1 with a --log option. With either, the small runs come first instead of running beside the others.")
     private Integer jobs;
 
     @Mixin
@@ -182,16 +183,6 @@ final class ProcessOptions {
         }
     }
 
-    /** How many seeds run at the same time. */
-    private int seedsAtOnce(List<Trial> trials) {
-        if (jobs != null) {
-            return jobs;
-        }
-        return logs.isAnySet()
-                ? 1
-                : SideBySide.runs(trials, Runtime.getRuntime().availableProcessors());
-    }
-
     /** Builds the node if it is a Java file. */
     Subject build(Target target, List<Trial> trials, StoreOption store) throws SourceProblem {
         List<String> hazards = List.of();
@@ -204,8 +195,11 @@ final class ProcessOptions {
             hazards = NodeSource.read(target.file()).hazardsAsProcess();
         }
         PrintWriter out = spec.commandLine().getOut();
-        var runner = new ProcessRunner(
-                command, hazards, store::folder, seed -> logs.printer(out, seed), seedsAtOnce(trials));
+        int cores = Runtime.getRuntime().availableProcessors();
+        boolean isAutomatic = jobs == null && !logs.isAnySet();
+        int seedsAtOnce = isAutomatic ? SideBySide.runs(trials, cores) : Objects.requireNonNullElse(jobs, 1);
+        int smallRunsAtOnce = isAutomatic ? SideBySide.smallRuns(trials, cores) : 0;
+        var runner = new ProcessRunner(command, hazards, store::folder, seed -> logs.printer(out, seed), seedsAtOnce, smallRunsAtOnce);
         return new Subject(target, runner);
     }
 

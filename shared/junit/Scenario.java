@@ -10,7 +10,7 @@ import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.run.Outcome;
 import bench.run.Script;
-import bench.run.ShortRuns;
+import bench.run.Proof;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -112,7 +112,7 @@ public final class Scenario {
             List<Anomaly> failures = outcome.anomalies().stream()
                     .filter(found -> found.severity() == Anomaly.Severity.FAILS)
                     .filter(found ->
-                            found.type().equals(anomaly) || trial.script().isEmpty() || ShortRuns.canProve(found))
+                            found.type().equals(anomaly) || trial.script().isEmpty() || Proof.SHORT_RUN.proves(found))
                     .toList();
             if (!failures.isEmpty()) {
                 throw new FailedCheck(result.replacing(run, outcome.withOnly(failures)), test, Settings.SYSTEM)

@@ -36,8 +36,7 @@ record TestId(Class<?> type, String method) {
 
     /** Naming a seed would skip the small runs. They come first, so the whole test soon repeats such a failure. */
     String replayCommand(Run run) {
-        boolean needsWholeCheck = run.phase() == Phase.SMALL_RUNS || run.phase() == Phase.EXTRA_RUNS;
-        return needsWholeCheck ? command() : replayCommand(run.seed());
+        return run.isMain() ? replayCommand(run.seed()) : command();
     }
 
     private String command() {

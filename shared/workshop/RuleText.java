@@ -1,5 +1,6 @@
 package workshop;
 
+import bench.run.Stages;
 import bench.run.Stage;
 import bench.steps.StepRule;
 import bench.support.Shell;
@@ -25,17 +26,17 @@ public final class RuleText {
     /** Returns wrapped lines. Step rules are only mentioned, because they give away the solution. */
     public static List<String> of(Exercise exercise) {
         String stage = exercise.stage().id();
-        Task task = Task.of(stage).orElseThrow();
+        Task task = Stages.task(stage);
         var rules = new ArrayList<>(task.ownRules());
         if (stage.equals(FIRST_STAGE)) {
             rules.addAll(Task.COMMON_RULES);
         }
-        String text = task.networkNote() + Rule.listOf(rules).replace(":\n\n", ":\n");
+        String text = Stages.find(stage).orElseThrow().networkNote() + Rule.listOf(rules).replace(":\n\n", ":\n");
         text += "\nThe chapter's task defines the terms, and says what each reply promises and in which runs.\n";
         if (!stage.equals(FIRST_STAGE)) {
             text += "The rules of every stage apply too. Exercise " + FIRST_STAGE + " lists them.\n";
         }
-        if (!StepRule.upTo(stage).isEmpty()) {
+        if (!Stages.task(stage).stepRules().isEmpty()) {
             text += "The judge also names any step rule that a node breaks. The chapter folds those away, because they"
                     + " give away the solution.\n";
         }

@@ -1,5 +1,6 @@
 package anomalies;
 
+import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -49,7 +50,7 @@ class AnomalyCatalogTest {
     @Test
     void theTasksNameOnlyItsAnomalies() {
         List<String> unknown = Stage.ALL.stream()
-                .flatMap(stage -> Task.of(stage.id()).orElseThrow().rules().stream())
+                .flatMap(stage -> Stages.task(stage.id()).rules().stream())
                 .flatMap(rule -> rule.anomalies().stream())
                 .filter(name -> CATALOG.find(name).isEmpty())
                 .toList();

@@ -58,6 +58,7 @@ class DependencyTest {
         BACKEND("bench.backend", "sim.engine", "sim.event", "sim.runtime", "bench.process", "bench.history", "node"),
         RUN(
                 "bench.run",
+                "class bench.support.Shell",
                 "bench.steps",
                 "bench.task",
                 "sim..",

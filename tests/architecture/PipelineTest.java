@@ -32,7 +32,7 @@ class PipelineTest {
         assertEquals(Set.of("bench.check.Checks"), usersOf("bench.check.\\w*Runner.run\\("));
         assertEquals(Set.of("bench.check.Checks", "bench.search.Search"), usersOf("bench.run.Seeds."));
         assertEquals(
-                Set.of("bench.check.Plan"), usersOf("bench.run.DefaultSeeds.|bench.check.(Small|Stress)Runs.<init>"));
+                Set.of("bench.check.Plan"), usersOf("bench.run.DefaultSeeds.|bench.check.(StressRuns|RunSeries).<init>"));
     }
 
     @Test

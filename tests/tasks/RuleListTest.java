@@ -1,5 +1,9 @@
 package tasks;
 
+import bench.run.Ruling;
+import bench.run.Proof;
+import bench.run.Strictness;
+import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.check.CheckRequest;
@@ -40,7 +44,7 @@ class RuleListTest {
                 TaskNode.all().stream().flatMap(node -> node.rules().stream()).toList();
 
         List<String> untested = Stage.ALL.stream()
-                .flatMap(stage -> Task.of(stage.id()).orElseThrow().rules().stream())
+                .flatMap(stage -> Stages.task(stage.id()).rules().stream())
                 .filter(rule -> rule.kind() != Rule.Kind.NOT_CHECKED && !tested.contains(rule))
                 .map(Rule::sentence)
                 .distinct()
@@ -62,13 +66,13 @@ class RuleListTest {
                 boolean hasOneKindOfRun = batch.phase() == Phase.SMALL_RUNS;
                 for (long seed : hasOneKindOfRun ? Matrix.named(batch.seeds(), ".") : batch.seeds()) {
                     Trial trial = batch.series().trial(seed);
-                    assertEquals(Task.of(stage), TaskWorkload.taskOf(trial.workload()), batch.phase() + " " + seed);
+                    assertEquals(Optional.of(Stages.task(stage)), TaskWorkload.taskOf(trial.workload()), batch.phase() + " " + seed);
                 }
             }
         }
     }
 
-    /** Otherwise a new anomaly of a checker would become a remark unnoticed. */
+    /** Otherwise the task's text would not mention a new anomaly of a checker. */
     @ParameterizedTest
     @MethodSource(STAGES)
     void theTaskForbidsOrAllowsAllThatItsCheckerReports(String stage) {
@@ -88,7 +92,7 @@ class RuleListTest {
         }
 
         reported.removeIf(
-                anomaly -> Task.of(stage).orElseThrow().ruleFor(anomaly).isPresent());
+                anomaly -> Stages.task(stage).ruleFor(anomaly).isPresent());
 
         assertEquals(Set.of(), reported);
     }
@@ -105,19 +109,30 @@ class RuleListTest {
 
         assertEquals(stage.matches("6.|9c"), !undecided.isEmpty());
         for (Anomaly anomaly : undecided) {
-            assertEquals(Optional.of(anomaly), Task.of(stage).orElseThrow().judge(anomaly));
+            assertEquals(List.of(anomaly), ruled(stage, anomaly));
         }
     }
 
     @Test
     void theListDecidesTheSeverity() {
-        Anomaly unanswered = Anomaly.fails("unanswered", 1, "no reply");
+        Anomaly proven = Anomaly.fails("unanswered", 1, "no reply");
+        Anomaly suspected = Anomaly.warns("unanswered", 1, "no reply");
 
-        assertEquals(Optional.of(unanswered), Task.of("1").orElseThrow().judge(unanswered));
-        assertEquals(Optional.empty(), Task.of("3b").orElseThrow().judge(unanswered));
-        assertEquals(
-                Optional.of(Anomaly.warns("unanswered", 1, "no reply")),
-                Task.of("3c").orElseThrow().judge(unanswered));
+        assertEquals(List.of(proven), ruled("1", proven));
+        assertEquals(List.of(suspected), ruled("3c", proven));
+        assertEquals(List.of(), ruled("3b", suspected));
+        assertEquals(List.of(), ruled("3b", Anomaly.fails("stale", 1, "an old read")));
+    }
+
+    @Test
+    void aViolationThatNoRuleNamesStillFails() {
+        Anomaly added = Anomaly.fails("a new anomaly", 1, "proven");
+
+        assertEquals(List.of(added), ruled("3b", added));
+    }
+
+    private static List<Anomaly> ruled(String stage, Anomaly found) {
+        return Ruling.of(List.of(found), Optional.of(Stages.task(stage)), Proof.EVERYTHING, Strictness.DEFAULT).anomalies();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package tasks;
 
+import bench.run.Stages;
 import bench.task.Rule;
 import bench.task.Task;
 import java.io.IOException;
@@ -69,7 +70,7 @@ record TaskNode(
 
     /** Returns the obligations that it breaks, or the permissions that it uses. */
     List<Rule> rules() {
-        return Task.of(stage).orElseThrow().rules().stream()
+        return Stages.task(stage).rules().stream()
                 .filter(rule -> isCorrect() ? rule.kind() == Rule.Kind.ALLOWS : rule.isEnforced())
                 .filter(rule -> quotes().stream().anyMatch(rule.sentence()::contains))
                 .toList();

@@ -1,5 +1,6 @@
 package tasks;
 
+import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
@@ -50,7 +51,7 @@ class TaskRulesTest {
     private static String task(String stage) throws IOException {
         String chapter = Files.readString(Path.of("challenges", stage + ".adoc"));
         String section = chapter.substring(chapter.indexOf("== The task"), chapter.indexOf("// end::task[]"));
-        return section.replaceAll("\\s+", " ") + Task.of(stage).orElseThrow().rules();
+        return section.replaceAll("\\s+", " ") + Stages.task(stage).rules();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -92,7 +93,7 @@ class TaskRulesTest {
             Trial trial = Target.named(bug.stage()).trials(List.of()).getFirst();
             boolean isInGallery =
                     trial.workload().checker(trial.options()).anomalies().contains(bug.anomaly());
-            boolean namesAnomaly = Task.of(bug.stage()).orElseThrow().forbids(bug.anomaly());
+            boolean namesAnomaly = Stages.task(bug.stage()).forbids(bug.anomaly());
             return namesAnomaly && !isInGallery ? List.of(bug.stage(), bug.anomaly()) : List.of(bug.stage());
         });
     }

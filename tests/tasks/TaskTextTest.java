@@ -1,5 +1,6 @@
 package tasks;
 
+import bench.run.Stages;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -28,8 +29,8 @@ class TaskTextTest {
     @MethodSource("stages")
     void theChapterListsItsRules(String stage) throws IOException {
         String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
-        Task task = Task.of(stage).orElseThrow();
-        assertRegion(stage, "rules in shared/bench/task", task.networkNote() + Rule.listOf(task.ownRules()) + link);
+        Task task = Stages.task(stage);
+        assertRegion(stage, "rules in shared/bench/task", Stages.find(stage).orElseThrow().networkNote() + Rule.listOf(task.ownRules()) + link);
     }
 
     @ParameterizedTest
@@ -37,12 +38,12 @@ class TaskTextTest {
     void aTaskWithSeveralNodesSaysThatMessagesCanOvertake(String stage) {
         int nodes = Target.named(stage).trials(List.of()).getFirst().options().nodeCount();
 
-        assertEquals(nodes > 1, Task.of(stage).orElseThrow().networkNote().contains("overtake"));
+        assertEquals(nodes > 1, Stages.find(stage).orElseThrow().networkNote().contains("overtake"));
     }
 
     static List<String> stagesWithStepRules() {
         return stages().stream()
-                .filter(stage -> !StepRule.upTo(stage).isEmpty())
+                .filter(stage -> !Stages.task(stage).stepRules().isEmpty())
                 .toList();
     }
 
@@ -64,7 +65,7 @@ class TaskTextTest {
     }
 
     private static String stepRules(String stage) {
-        List<StepRule> rules = StepRule.upTo(stage);
+        List<StepRule> rules = Stages.task(stage).stepRules();
         String items = rules.stream()
                 .filter(rule -> rule.stage().equals(stage))
                 .map(rule -> "* _" + rule.name() + "_: " + rule.sentence() + "\n")

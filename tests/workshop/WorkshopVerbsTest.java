@@ -1,5 +1,6 @@
 package workshop;
 
+import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -53,10 +54,10 @@ class WorkshopVerbsTest {
     void taskListsEveryRuleButKeepsTheStepRulesBack() {
         String out = inWorkspace("task", "8b").out().replaceAll("\\s+", " ");
 
-        for (Rule rule : Task.of("8b").orElseThrow().ownRules()) {
+        for (Rule rule : Stages.task("8b").ownRules()) {
             assertContains(out, rule.sentence().replaceAll("[`_]|\\.$", ""));
         }
-        for (StepRule rule : StepRule.upTo("8b")) {
+        for (StepRule rule : Stages.task("8b").stepRules()) {
             assertFalse(out.contains(rule.sentence()), out);
         }
     }

@@ -1,5 +1,7 @@
 package bench.check;
 
+import bench.run.RunOptions;
+import bench.run.ProcessFaults;
 import bench.run.Strictness;
 import bench.run.Trial;
 import java.util.List;
@@ -8,14 +10,14 @@ import java.util.List;
  * What a caller wants judged. {@link Plan#of} decides which runs that takes.
  *
  * @param trials the official runs, with {@code options} applied
- * @param options the options that the user gave, each name followed by its value
+ * @param options the options that the user gave
  * @param inspectsNode whether first seeds also check that the node is deterministic
  * @param keepsHistories whether every run keeps its history, which can take tens of megabytes
  */
 public record CheckRequest(
         Subject subject,
         List<Trial> trials,
-        List<String> options,
+        RunOptions options,
         Mode mode,
         SeedChoice seeds,
         StopRule stop,
@@ -34,7 +36,12 @@ public record CheckRequest(
         /** What an exercise must pass in the workshop, the cheapest runs first. */
         EXERCISE,
         /** The runs of an exercise, with all the seeds that {@code check} gives them. */
-        VERIFICATION
+        VERIFICATION;
+
+        /** Whether the options define the task, so that they leave out no kind of run. */
+        boolean isWorkshop() {
+            return this == EXERCISE || this == VERIFICATION;
+        }
     }
 
     /** Returns the request of a plain {@code check} with these options. */
@@ -46,7 +53,7 @@ public record CheckRequest(
         return new CheckRequest(
                 subject,
                 trials,
-                options,
+                RunOptions.of(options),
                 Mode.DEFAULT,
                 new SeedChoice.Default(),
                 StopRule.When.SEED_FAILS,
@@ -58,7 +65,7 @@ public record CheckRequest(
     /** Returns a request that makes exactly these runs, each once, even if some fail. */
     public static CheckRequest exactly(Subject subject, List<Trial> trials, SeedChoice seeds) {
         return new CheckRequest(
-                subject, trials, List.of(), Mode.OFFICIAL, seeds, StopRule.When.NODE_FAILS, false, false, List.of());
+                subject, trials, RunOptions.NONE, Mode.OFFICIAL, seeds, StopRule.When.NODE_FAILS, false, false, List.of());
     }
 
     /** Treats warnings as failures. */
@@ -90,6 +97,22 @@ public record CheckRequest(
     public CheckRequest within(List<? extends RunLimit> added) {
         return new CheckRequest(
                 subject, trials, options, mode, seeds, stop, inspectsNode, keepsHistories, List.copyOf(added));
+    }
+
+    /** Returns the request of a plain check, at the same strictness and with no limits. */
+    CheckRequest withoutOptions() {
+        List<Trial> plain = target().trials(List.of()).stream().map(trial -> trial.with(strictness())).toList();
+        return new CheckRequest(subject, plain, RunOptions.NONE, mode, seeds, stop, false, keepsHistories, List.of());
+    }
+
+    /** Returns the run that these options select, as far as the subject can make it. */
+    Trial trial(RunOptions selected) {
+        Trial trial = target().trials(selected.words()).getFirst();
+        return isSimulated() ? trial : ProcessFaults.restrict(trial, selected.words());
+    }
+
+    boolean isSimulated() {
+        return subject.simulator().isPresent();
     }
 
     public Target target() {

@@ -1,5 +1,11 @@
 package bench.check;
 
+import java.util.Collections;
+import bench.run.Proof;
+import bench.run.Ruling;
+import bench.run.RunOptions;
+import bench.run.Strictness;
+import bench.run.ProcessNotes;
 import bench.check.Plan.Batch;
 import bench.check.StopRule.When;
 import bench.checker.Anomaly;
@@ -33,7 +39,7 @@ public final class Checks {
     private final Plan plan;
     private final CheckRequest request;
     private final Monitor monitor;
-    private final Map<RunSeries, List<Run>> finished = new LinkedHashMap<>();
+    private final Map<RunSeries, List<Run>> finished = Collections.synchronizedMap(new LinkedHashMap<>());
 
     private Checks(Plan plan, Monitor monitor) {
         this.plan = plan;
@@ -51,67 +57,54 @@ public final class Checks {
 
     private CheckResult runPhases() {
         long startNanos = System.nanoTime();
-        List<Run> overlapWarnings = List.of();
-        List<Run> contentionWarnings = List.of();
-        for (Phase phase : plan.batches().stream().map(Batch::phase).distinct().toList()) {
-            if (isOver()) {
-                break;
-            }
-            runPhase(phase);
-            if (phase == Phase.SMALL_RUNS && !isOver()) {
-                overlapWarnings = warningsOf(new OverlappingRuns(request));
-                contentionWarnings = warningsOf(new ContendedRuns(request));
-                finished.clear();
-            }
-        }
-        keepOnlyNewFindingOf(new ExtraRuns(request));
-        boolean hasFailed = runsSoFar().anyMatch(Run::failed);
-        if (!contentionWarnings.isEmpty() && !hasFailed) {
-            finished.put(new ContendedRuns(request), contentionWarnings);
-        }
-        keepOnlyNewFindingOf(new ContendedRuns(request));
-        var series = new ArrayList<>(finished.values());
-        if (!overlapWarnings.isEmpty() && !hasFailed) {
-            series.add(overlapWarnings);
+        int lanes = request.subject().runner().smallRunsAtOnce();
+        if (lanes > 0 && plan.runs(Phase.SMALL_RUNS) > 0) {
+            new ConcurrentRuns(lanes).run(this::runMainPhases, smallJobs(), this::isOver);
+        } else {
+            runPhases(_ -> true, () -> {});
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new CheckResult(request, List.copyOf(series), elapsed, monitor.isStopped(), Optional.empty());
+        return new CheckResult(request, Selection.of(finished), elapsed, monitor.isStopped(), Optional.empty());
     }
 
-    private List<Run> warningsOf(RunSeries series) {
-        return finished.getOrDefault(series, List.of()).stream()
-                .filter(Run::isOwnRunWithWarning)
-                .toList();
+    private void runMainPhases(Runnable whenUp) {
+        runPhases(phase -> phase != Phase.SMALL_RUNS, whenUp);
+        if (!isOver()) {
+            whenUp.run();
+        }
     }
 
-    /** Reduces a series to its failure, or else to its first run with a warning that no other series has. */
-    private void keepOnlyNewFindingOf(RunSeries series) {
-        List<Run> runs = Objects.requireNonNullElse(finished.remove(series), List.of());
-        List<String> known =
-                runsSoFar().flatMap(run -> anomalyTypes(run).stream()).toList();
-        runs.stream()
-                .filter(run -> run.failed() || !known.containsAll(anomalyTypes(run)))
-                .max(Comparator.comparing(Run::failed))
-                .ifPresent(run -> finished.put(series, List.of(run)));
+    private List<ConcurrentRuns.Job> smallJobs() {
+        var jobs = new ArrayList<ConcurrentRuns.Job>();
+        for (Batch batch : plan.batches()) {
+            for (long seed : batch.phase() == Phase.SMALL_RUNS ? batch.seeds() : List.<Long>of()) {
+                var single = new Batch(batch.phase(), batch.series(), List.of(seed), false);
+                jobs.add(whenUp -> runBatch(single, whenUp, () -> {}));
+            }
+        }
+        return jobs;
     }
 
-    private static List<String> anomalyTypes(Run run) {
-        return run.outcome().anomalies().stream().map(Anomaly::type).toList();
+    private void runPhases(Predicate<Phase> isIncluded, Runnable whenUp) {
+        for (Phase phase : plan.batches().stream().map(Batch::phase).distinct().filter(isIncluded).toList()) {
+            if (!isOver()) {
+                runPhase(phase, whenUp);
+            }
+        }
     }
 
     private boolean isOver() {
         return monitor.isStopped() || runsSoFar().anyMatch(Run::failed);
     }
 
-    private void runPhase(Phase phase) {
+    private void runPhase(Phase phase, Runnable whenUp) {
         LongConsumer progress = monitor.begin(phase, plan.runs(phase));
         int maxSeeds = Integer.MAX_VALUE;
         for (Batch batch : plan.batches()) {
             if (batch.phase() != phase) {
                 continue;
             }
-            List<Run> runs = runBatch(batch.limitedTo(maxSeeds), () -> progress.accept(1));
-            finished.computeIfAbsent(batch.series(), _ -> new ArrayList<>()).addAll(runs);
+            List<Run> runs = runBatch(batch.limitedTo(maxSeeds), whenUp, () -> progress.accept(1));
             if (monitor.isStopped() || endsPhase(runs.getLast())) {
                 return;
             }
@@ -121,16 +114,22 @@ public final class Checks {
         }
     }
 
-    private List<Run> runBatch(Batch batch, Runnable afterEachRun) {
+    private List<Run> runBatch(Batch batch, Runnable whenUp, Runnable afterEachRun) {
         var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);
-        List<Optional<Run>> runs = Seeds.eachWithRoom(
+        List<Optional<Run>> made = Seeds.eachWithRoom(
                 batch.seeds(),
                 request.subject().runner().parallelism(),
-                seed -> runWithControl(batch, seed).map(run -> trimmed(run, batch, lowestFailingSeed)),
-                run -> monitor.isStopped() || endsBatch(run.orElseThrow()),
+                seed -> runConfirmed(batch, seed, whenUp).map(run -> trimmed(run, batch, lowestFailingSeed)),
+                run -> monitor.isStopped() || endsBatch(run.orElseThrow(), batch.series()),
                 run -> !monitor.isStopped() && mayHaveBeenCrowdedOut(run.orElseThrow()),
                 afterEachRun);
-        return batch.series().select(runs.stream().flatMap(Optional::stream).toList());
+        List<Run> runs = made.stream().flatMap(Optional::stream).toList();
+        if (runs.isEmpty()) {
+            return runs;
+        }
+        List<Run> chosen = batch.series().prefersViolations() ? List.of(Selection.gravest(runs, request.strictness())) : runs;
+        finished.merge(batch.series(), chosen, (earlier, later) -> Stream.concat(earlier.stream(), later.stream()).toList());
+        return chosen;
     }
 
     /** Seeds that run side by side share the memory and the cores. */
@@ -139,33 +138,61 @@ public final class Checks {
         return OutOfMemory.ended(run.outcome()) || (run.failed() && anomalies.anyMatch(Outcome.BUSY_MACHINE::equals));
     }
 
-    private Optional<Run> runWithControl(Batch batch, long seed) {
-        Optional<Run> run = runSeed(batch, batch.series(), seed);
-        return run.filter(Run::failed)
-                .flatMap(_ -> batch.series().control())
-                .flatMap(control -> runSeed(batch, control, seed))
-                .filter(Run::failed)
-                .or(() -> run);
+    /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
+    private Optional<Run> runConfirmed(Batch batch, long seed, Runnable whenUp) {
+        RunSeries series = batch.series();
+        Optional<Run> run = make(batch, series.trial(seed), series.options(seed), seed, whenUp)
+                .map(made -> ruled(made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
+        if (run.isEmpty() || run.get().outcome().anomalies().isEmpty()) {
+            return run;
+        }
+        return switch (series.proof()) {
+            case OVERLAP -> withoutOverlap(batch, run.get()).or(() -> run);
+            case SERVICE -> run.map(found -> failsOfficially(batch) ? found : found.with(found.outcome().withOnly(List.of())));
+            default -> run;
+        };
     }
 
-    private Optional<Run> runSeed(Batch batch, RunSeries series, long seed) {
-        Trial trial = series.trial(seed);
-        boolean isFirst = seed == batch.seeds().getFirst();
-        Optional<Outcome> made = request.subject().runner().run(trial, seed, isFirst && batch.inspectsNode());
+    /** Returns the same seed with one client per node, if that fails too. */
+    private Optional<Run> withoutOverlap(Batch batch, Run overlapping) {
+        RunOptions options = overlapping.options().with("--concurrency 1n");
+        return make(batch, request.trial(options), options, overlapping.seed(), () -> {})
+                .map(run -> ruled(run, Proof.SAFETY, Strictness.DEFAULT))
+                .filter(Run::failed);
+    }
+
+    /** The task allows a slow start, and refusing most requests. So only a run of full length can condemn a node. */
+    private boolean failsOfficially(Batch batch) {
+        return make(batch, request.trial(RunOptions.NONE), RunOptions.NONE, 1, () -> {}).filter(Run::failed).isPresent();
+    }
+
+    private Optional<Run> make(Batch batch, Trial trial, RunOptions options, long seed, Runnable whenUp) {
+        boolean inspectsNode = batch.inspectsNode() && seed == batch.seeds().getFirst();
+        boolean hasLimits = batch.series().isMain() && trial == request.trials().getFirst();
+        boolean needsIdleMachine = SideBySide.hasLatencyLimit(trial) || (hasLimits && !request.limits().isEmpty());
+        Optional<Outcome> made = request.subject().runner().run(trial, seed, inspectsNode, needsIdleMachine ? () -> {} : whenUp);
         if (made.isEmpty()) {
             monitor.stop();
             return Optional.empty();
         }
-        var run = new Run(batch.phase(), trial, series.options(seed), made.get());
-        boolean hasLimits = trial == request.trials().getFirst();
+        var run = new Run(batch.phase(), batch.series().isMain(), trial, options, made.get());
         Run limited = hasLimits ? run.within(request.limits()) : run;
         Outcome outcome = limited.outcome();
-        if (isFirst && finished.isEmpty()) {
+        if (inspectsNode && runsSoFar().noneMatch(Run::isMain)) {
             for (Anomaly anomaly : request.subject().sourceAnomalies()) {
                 outcome = outcome.with(request.strictness().apply(anomaly));
             }
         }
-        return Optional.of(limited.with(series.narrow(outcome)));
+        return Optional.of(limited.with(outcome));
+    }
+
+    /** A small or extra run is never vacuous, because it cannot pass a node anyway. */
+    private Run ruled(Run run, Proof proof, Strictness strictness) {
+        if (run.isMain() || run.phase() == Phase.STRESS_RUNS) {
+            return run;
+        }
+        Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS ? run.outcome() : ProcessNotes.withoutSlowness(run.outcome());
+        return run.with(Ruling.on(outcome, proof, strictness).withoutRemarks());
     }
 
     /** Drops the history and the trace, unless an explanation or a report may need them. */
@@ -173,15 +200,17 @@ public final class Checks {
         if (run.failed()) {
             lowestFailingSeed.accumulateAndGet(run.seed(), Math::min);
         }
-        boolean mayBeExplained = run.seed() == lowestFailingSeed.get() || batch.phase() == Phase.SMALL_RUNS;
+        boolean mayBeExplained = run.seed() == lowestFailingSeed.get() || run.isOwnRunWithWarning() || batch.series().prefersViolations();
         boolean mayBeReported =
                 batch.inspectsNode() && run.seed() == batch.seeds().getFirst();
-        boolean isRepeatable = request.subject().simulator().isPresent();
-        boolean keeps = request.keepsHistories() || mayBeExplained || (mayBeReported && !isRepeatable);
+        boolean keeps = request.keepsHistories() || mayBeExplained || (mayBeReported && !request.isSimulated());
         return keeps ? run : run.with(run.outcome().withoutHistory());
     }
 
-    private boolean endsBatch(Run run) {
+    private boolean endsBatch(Run run, RunSeries series) {
+        if (!series.isMain()) {
+            return run.failed() || (series.proof() == Proof.OVERLAP && run.isOwnRunWithWarning());
+        }
         return switch (request.stop()) {
             case When.RUN_FAILS, When.SEED_FAILS -> run.failed();
             case When.FAR_OVER_LIMITS -> run.outcome().hasNodeFailure() || isFarOverLimits(run);
@@ -190,8 +219,8 @@ public final class Checks {
     }
 
     private boolean endsPhase(Run last) {
-        if (last.phase() == Phase.SMALL_RUNS && last.failed()) {
-            return true;
+        if (!last.isMain()) {
+            return last.failed();
         }
         return switch (request.stop()) {
             case When.RUN_FAILS -> last.failed();
@@ -211,6 +240,6 @@ public final class Checks {
     }
 
     private Stream<Run> runsSoFar() {
-        return finished.values().stream().flatMap(List::stream);
+        return List.copyOf(finished.values()).stream().flatMap(List::stream);
     }
 }

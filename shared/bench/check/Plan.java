@@ -1,5 +1,13 @@
 package bench.check;
 
+import bench.check.CheckRequest.Mode;
+import bench.run.Proof;
+import bench.run.RunKind;
+import bench.run.RunOptions;
+import bench.run.StageDefinition;
+import bench.run.Stages;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import bench.run.DefaultSeeds;
 import bench.run.Stage;
 import bench.run.Strictness;
@@ -9,8 +17,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The runs of a check, in order. The request's {@link StopRule} says when to skip the rest. */
+/**
+ * The runs of a check, in order: its main runs, and all other rows of its stage unless it has an {@link Omission}. The
+ * verbs differ only in their number of official seeds. The request's {@link StopRule} says when to skip the rest.
+ */
 public record Plan(CheckRequest request, List<Batch> batches) {
+    /** The option of {@code check} that asks for the runs of a grade. */
+    public static final String ALL_RUNS = "--all-runs";
+
     /** An exercise gets at least this many seeds, as many as the score tables average. */
     public static final int MEASURED_SEEDS = 3;
 
@@ -33,13 +47,12 @@ public record Plan(CheckRequest request, List<Batch> batches) {
     }
 
     public static Plan of(CheckRequest request) {
-        List<Batch> batches = switch (request.mode()) {
-            case DEFAULT -> byDefault(request);
-            case OFFICIAL -> official(request);
-            case STRESS -> List.of(stress(request));
-            case EXERCISE, VERIFICATION -> exercise(request);
-        };
-        return new Plan(request, batches);
+        var batches = new ArrayList<>(isStressMain(request) ? stress(request, true) : official(request, true));
+        if (request.mode() != Mode.OFFICIAL && Omission.causes(request).isEmpty()) {
+            request.target().stage().flatMap(stage -> Stages.find(stage.id())).ifPresent(stage -> batches.addAll(others(request, stage)));
+        }
+        batches.sort(Comparator.comparing(Batch::phase));
+        return new Plan(request, List.copyOf(batches));
     }
 
     /** Returns a plan with only this seed's runs in one phase. {@link Batch} explains {@code inspectsNode}. */
@@ -61,122 +74,128 @@ public record Plan(CheckRequest request, List<Batch> batches) {
                 .sum();
     }
 
-    private static List<Batch> byDefault(CheckRequest request) {
-        Target target = request.target();
-        boolean hasOptions = !request.options().isEmpty() || !request.limits().isEmpty();
-        if (target.stage().isEmpty() || hasOptions || request.strictness() == Strictness.OFFICIAL) {
-            return official(request);
+    /** Returns the runs beside the main ones. Further faults add their runs to those of a plain check. */
+    private static List<Batch> others(CheckRequest request, StageDefinition stage) {
+        var batches = new ArrayList<>(besideMain(request, stage));
+        if (!request.options().isEmpty() && request.options().reshaping().isEmpty()) {
+            CheckRequest plain = request.withoutOptions();
+            batches.addAll(besideMain(plain, stage));
+            batches.addAll(isStressMain(plain) ? stress(plain, false) : official(plain, false));
         }
+        return batches;
+    }
+
+    private static List<Batch> besideMain(CheckRequest request, StageDefinition stage) {
         var batches = new ArrayList<Batch>();
-        if (isSimulated(request) && !target.isAnswer() && request.seeds() instanceof SeedChoice.Default) {
-            batches.addAll(small(request));
-            batches.addAll(extra(request));
+        for (RunKind kind : stage.kinds()) {
+            if (applies(kind, request)) {
+                batches.add(row(kind, request));
+            }
         }
-        batches.addAll(isStressed(request) ? List.of(stress(request)) : official(request));
-        batches.sort(Comparator.comparing(Batch::phase));
+        if (!isStressMain(request)) {
+            batches.addAll(isStressed(request) ? stress(request, false) : List.of());
+        } else if (request.isSimulated()) { // In real time, the official run among the stress runs must do.
+            batches.addAll(official(request, false));
+        }
         return batches;
     }
 
-    /** Stress runs vary their length and rate anyway, and an exercise with options is about one known bug. */
-    private static List<Batch> extra(CheckRequest request) {
-        if (isStressed(request) || !request.options().isEmpty()) {
-            return List.of();
-        }
-        return List.of(new Batch(Phase.EXTRA_RUNS, new ExtraRuns(request), ExtraRuns.SEEDS, false));
+    private static boolean applies(RunKind kind, CheckRequest request) {
+        Options official = request.trials().getFirst().options();
+        return !kind.seeds(request.isSimulated()).isEmpty()
+                && (kind.size() == RunKind.Size.SMALL || request.options().isEmpty())
+                && (kind.proof() != Proof.OVERLAP || official.concurrency() <= official.nodeCount());
     }
 
-    /** Stress runs have several clients per node, so their stages need no overlapping runs. */
-    private static List<Batch> small(CheckRequest request) {
-        var series = new SmallRuns(request.target(), request.options(), request.strictness());
-        var small = new Batch(
-                Phase.SMALL_RUNS, series, SeedChoice.range(1, SmallRuns.RUNS).seeds(), request.inspectsNode());
-        var batches = new ArrayList<>(List.of(small));
-        var contended = new ContendedRuns(request);
-        if (!contended.seeds().isEmpty()) {
-            batches.add(new Batch(Phase.SMALL_RUNS, contended, contended.seeds(), false));
-        }
-        if (!isStressed(request) && request.trials().stream().allMatch(OverlappingRuns::hasOneClientPerNode)) {
-            var overlapping = new OverlappingRuns(request);
-            batches.add(new Batch(Phase.SMALL_RUNS, overlapping, overlapping.seeds(), false));
+    /** The first of the many small runs inspects the node, so that a flaw of its source shows at once. */
+    private static Batch row(RunKind kind, CheckRequest request) {
+        List<Trial> official = request.target().trials(request.options().words());
+        LongFunction<RunOptions> options = seed -> kind.shape().options(seed, request.options(), official);
+        boolean isLenient = kind.prefersViolations() || kind.proof() == Proof.OVERLAP || kind.proof() == Proof.SERVICE;
+        Strictness strictness = isLenient ? Strictness.DEFAULT : request.strictness();
+        var series = new RunSeries(seed -> request.trial(options.apply(seed)).with(strictness), options, Optional.of(kind), false);
+        Phase phase = kind.size() == RunKind.Size.EXTRA ? Phase.EXTRA_RUNS : Phase.SMALL_RUNS;
+        return new Batch(phase, series, kind.seeds(request.isSimulated()), request.inspectsNode() && kind.prefersViolations());
+    }
+
+    private static List<Batch> official(CheckRequest request, boolean isMain) {
+        // Without any option, check would replay a seed of stages 8 and 9 as a stress run.
+        RunOptions options = isStressed(request) && request.options().isEmpty() && request.mode() != Mode.OFFICIAL && request.strictness() != Strictness.OFFICIAL
+                ? RunOptions.parse("--node-count " + request.trials().getFirst().options().nodeCount())
+                : request.options();
+        List<RunSeries> allSeries = request.trials().stream()
+                .map(trial -> new RunSeries(_ -> trial, _ -> options, Optional.empty(), isMain))
+                .toList();
+        List<Long> seeds = seeds(request, isMain, officialSeeds(request), request.trials());
+        var batches = new ArrayList<Batch>();
+        for (List<Long> turn : turns(request, seeds)) {
+            boolean isFirst = batches.isEmpty();
+            Phase phase = isFirst || !request.mode().isWorkshop() ? Phase.OFFICIAL_RUNS : Phase.MORE_SEEDS;
+            for (RunSeries series : allSeries) {
+                batches.add(new Batch(isMain ? phase : Phase.EXTRA_RUNS, series, turn, isMain && isFirst && request.inspectsNode()));
+            }
         }
         return batches;
+    }
+
+    /** Divides the seeds into turns, each of which goes through all the official runs. */
+    private static List<List<Long>> turns(CheckRequest request, List<Long> seeds) {
+        if (request.stop() instanceof StopRule.AllSeen) { // Any of the runs may show an anomaly, and usually at once.
+            return seeds.stream().map(List::of).toList();
+        }
+        int first = request.isSimulated() ? 1 : request.subject().runner().parallelism();
+        if (request.mode().isWorkshop() && seeds.size() > first) {
+            return List.of(seeds.subList(0, first), seeds.subList(first, seeds.size()));
+        }
+        return List.of(seeds);
+    }
+
+    private static List<Batch> stress(CheckRequest request, boolean isMain) {
+        var runs = new StressRuns(request);
+        RunOptions options = request.options().with(StressRuns.OPTION);
+        var series = new RunSeries(runs::trial, _ -> options, Optional.empty(), isMain);
+        return List.of(new Batch(Phase.STRESS_RUNS, series, seeds(request, isMain, runs.count(), List.of()), isMain && request.inspectsNode()));
+    }
+
+    /** Returns how many seeds the main runs get unless the request says otherwise. */
+    static int defaultSeeds(CheckRequest request) {
+        return isStressMain(request) ? new StressRuns(request).count() : officialSeeds(request);
     }
 
     /** In real time, the default is as many seeds as fit side by side, because they cost no extra time. */
-    private static List<Batch> official(CheckRequest request) {
-        int defaultCount = isSimulated(request)
-                ? DEFAULT_SEEDS
-                : request.subject().runner().parallelism();
-        List<Long> seeds = seeds(request, defaultCount, request.trials());
-        // Any of the trials may show an expected anomaly, and usually does so at once, so they take turns.
-        List<List<Long>> turns = request.stop() instanceof StopRule.AllSeen
-                ? seeds.stream().map(List::of).toList()
-                : List.of(seeds);
-        var batches = new ArrayList<Batch>();
-        for (List<Long> turn : turns) {
-            boolean inspectsNode = request.inspectsNode() && batches.isEmpty();
-            for (Trial trial : request.trials()) {
-                var series = new RunSeries.Fixed(trial, request.options());
-                batches.add(new Batch(Phase.OFFICIAL_RUNS, series, turn, inspectsNode));
-            }
+    private static int officialSeeds(CheckRequest request) {
+        if (!request.isSimulated()) {
+            return Math.max(request.subject().runner().parallelism(), request.mode().isWorkshop() ? MEASURED_SEEDS : 1);
         }
-        return batches;
-    }
-
-    private static Batch stress(CheckRequest request) {
-        var backend = isSimulated(request) ? StressRuns.Backend.SIMULATOR : StressRuns.Backend.PROCESSES;
-        var series = new StressRuns(request.target(), request.trials(), request.options(), backend);
-        return new Batch(Phase.STRESS_RUNS, series, seeds(request, series.runs(), List.of()), request.inspectsNode());
-    }
-
-    private static List<Batch> exercise(CheckRequest request) {
-        var batches = new ArrayList<Batch>();
-        if (isSimulated(request)) {
-            batches.addAll(small(request));
-            batches.addAll(extra(request));
-        }
-        int firstCount = isSimulated(request) ? 1 : request.subject().runner().parallelism();
-        for (Trial trial : request.trials()) {
-            var series = new RunSeries.Fixed(trial, request.options());
-            int count = Math.max(firstCount, exerciseSeeds(request, trial.options()));
-            long firstSeed = request.seeds() instanceof SeedChoice.From(long first) ? first : 1;
-            List<Long> seeds = DefaultSeeds.from(firstSeed, count, List.of(trial));
-            // The small runs inspect the node too, but two runs of a few operations often agree by luck.
-            boolean inspectsNode = trial == request.trials().getFirst();
-            if (!isSimulated(request)) {
-                batches.add(new Batch(Phase.SMALL_RUNS, new ShortenedRun(series), seeds.subList(0, 1), inspectsNode));
-            }
-            batches.add(new Batch(Phase.OFFICIAL_RUNS, series, seeds.subList(0, firstCount), inspectsNode));
-            if (count > firstCount) {
-                batches.add(new Batch(Phase.MORE_SEEDS, series, seeds.subList(firstCount, count), false));
-            }
-        }
-        if (isStressed(request)) {
-            batches.add(stress(request.inspectingNode(false)));
-        }
-        batches.sort(Comparator.comparing(Batch::phase));
-        return batches;
-    }
-
-    private static int exerciseSeeds(CheckRequest request, Options run) {
-        if (isStressed(request) || !isSimulated(request)) {
+        boolean isQuick = request.mode() == Mode.EXERCISE;
+        if (isStressed(request) && (isQuick || isPlain(request))) {
             return MEASURED_SEEDS;
         }
+        Options run = request.trials().getFirst().options();
         boolean isLarge = run.rate() * run.timeLimit().toSeconds() * run.nodeCount() >= LARGE_RUN;
-        return isLarge && request.mode() == CheckRequest.Mode.EXERCISE ? SEEDS_OF_LARGE_EXERCISE : DEFAULT_SEEDS;
+        return isQuick && isLarge ? SEEDS_OF_LARGE_EXERCISE : DEFAULT_SEEDS;
     }
 
-    private static List<Long> seeds(CheckRequest request, int defaultCount, List<Trial> trials) {
+    /** A number of seeds applies to the main runs alone. */
+    private static List<Long> seeds(CheckRequest request, boolean isMain, int defaultCount, List<Trial> trials) {
         return switch (request.seeds()) {
             case SeedChoice.Default _ -> DefaultSeeds.first(defaultCount, trials);
-            case SeedChoice.First(int count) -> DefaultSeeds.first(count, trials);
+            case SeedChoice.First(int count) -> DefaultSeeds.first(isMain ? count : defaultCount, trials);
             case SeedChoice.From(long first) -> DefaultSeeds.from(first, defaultCount, trials);
             case SeedChoice.Listed(List<Long> listed) -> listed;
         };
     }
 
-    private static boolean isSimulated(CheckRequest request) {
-        return request.subject().simulator().isPresent();
+    /** The workshop measures the official runs, and an option or a limit is about those too. */
+    private static boolean isStressMain(CheckRequest request) {
+        return request.mode() == Mode.STRESS || (request.mode() == Mode.DEFAULT && isStressed(request) && isPlain(request));
+    }
+
+    private static boolean isPlain(CheckRequest request) {
+        return request.options().isEmpty()
+                && request.limits().isEmpty()
+                && request.strictness() != Strictness.OFFICIAL
+                && request.mode() != Mode.OFFICIAL;
     }
 
     private static boolean isStressed(CheckRequest request) {

@@ -27,14 +27,15 @@ public record ProcessRunner(
         List<String> hazards,
         Supplier<Optional<ResultsFolder>> folder,
         LongFunction<WireListener> listeners,
-        int parallelism)
+        int parallelism,
+        int smallRunsAtOnce)
         implements Runner {
 
     /** Returns a runner without listeners, which makes as many of these runs at a time as the machine can take. */
     public static ProcessRunner of(
             List<String> command, List<String> hazards, Supplier<Optional<ResultsFolder>> folder, List<Trial> trials) {
-        int parallelism = SideBySide.runs(trials, Runtime.getRuntime().availableProcessors());
-        return new ProcessRunner(command, hazards, folder, _ -> WireListener.NONE, parallelism);
+        int cores = Runtime.getRuntime().availableProcessors();
+        return new ProcessRunner(command, hazards, folder, _ -> WireListener.NONE, SideBySide.runs(trials, cores), SideBySide.smallRuns(trials, cores));
     }
 
     /** Returns a runner for measurements. It makes one run at a time, and records no trace. */
@@ -44,15 +45,21 @@ public record ProcessRunner(
 
     @Override
     public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
+        return run(trial, seed, inspectsNode, () -> {});
+    }
+
+    @Override
+    public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
+        WireListener listener = new Both(listeners.apply(seed), new EndOfInit(whenUp));
         Optional<ResultsFolder> results = folder.get();
         Optional<Outcome> outcome =
-                results.isPresent() ? runAndKeep(trial, seed, results.get()) : run(trial, seed, listeners.apply(seed));
+                results.isPresent() ? runAndKeep(trial, seed, results.get(), listener) : run(trial, seed, listener);
         return outcome.map(judged -> inspectsNode ? Simulation.withHazards(judged, hazards, trial) : judged);
     }
 
-    private Optional<Outcome> runAndKeep(Trial trial, long seed, ResultsFolder results) {
+    private Optional<Outcome> runAndKeep(Trial trial, long seed, ResultsFolder results, WireListener listener) {
         try (NodeLogs logs = results.openLogs(trial, seed)) {
-            Optional<Outcome> outcome = run(trial, seed, new Both(logs, listeners.apply(seed)));
+            Optional<Outcome> outcome = run(trial, seed, new Both(logs, listener));
             outcome.ifPresent(judged -> results.writeHistory(trial, judged));
             return outcome;
         }
@@ -64,6 +71,16 @@ public record ProcessRunner(
                 trial.workload(),
                 trial,
                 () -> ProcessRun.unlessInterrupted(command, trial.workload(), trial, seed, listener));
+    }
+
+    /** The clients send nothing but {@code init} until every node has replied to it. */
+    private record EndOfInit(Runnable whenUp) implements WireListener {
+        @Override
+        public void sent(long id, Message message) {
+            if (message.src().startsWith("c") && !"init".equals(message.type())) {
+                whenUp.run();
+            }
+        }
     }
 
     private record Both(WireListener first, WireListener second) implements WireListener {

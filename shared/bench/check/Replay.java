@@ -2,7 +2,8 @@ package bench.check;
 
 import bench.run.Outcome;
 import bench.run.Preview;
-import bench.run.ShortRuns;
+import bench.run.Proof;
+import bench.run.Ruling;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.Nodes;
@@ -66,10 +67,7 @@ public record Replay(Trial trial, Preview run, Trace trace) {
 
     /** Returns the outcome without the anomalies that only say that the run was short. */
     public Outcome outcome() {
-        return run.outcome()
-                .withOnly(run.outcome().anomalies().stream()
-                        .filter(ShortRuns::canProve)
-                        .toList());
+        return Ruling.on(run.outcome(), Proof.SHORT_RUN, trial.strictness());
     }
 
     /** A run that was stopped early, or that had too many events, can fail but not pass. */

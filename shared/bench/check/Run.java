@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.run.RunOptions;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Trial;
@@ -16,9 +17,10 @@ import java.util.List;
 /**
  * A finished run.
  *
+ * @param isMain whether it belongs to a {@linkplain RunSeries#isMain main series}
  * @param options the options of {@code check} that, with {@code --seed}, replay it
  */
-public record Run(Phase phase, Trial trial, List<String> options, Outcome outcome) {
+public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, Outcome outcome) {
     public long seed() {
         return outcome.seed();
     }
@@ -29,7 +31,7 @@ public record Run(Phase phase, Trial trial, List<String> options, Outcome outcom
 
     /** The official runs may not show such a warning, so it needs its own replay command. */
     public boolean isOwnRunWithWarning() {
-        return (phase == Phase.SMALL_RUNS || phase == Phase.EXTRA_RUNS)
+        return !isMain
                 && !failed()
                 && !outcome.anomalies().isEmpty();
     }
@@ -54,12 +56,12 @@ public record Run(Phase phase, Trial trial, List<String> options, Outcome outcom
         return limits.stream()
                 .flatMap(limit -> limit.check(outcome).stream())
                 .findFirst()
-                .map(missed -> new Run(phase, trial, RunLimit.addedTo(options, limits), outcome.with(missed)))
+                .map(missed -> new Run(phase, isMain, trial, options.followedBy(RunLimit.addedTo(List.of(), limits)), outcome.with(missed)))
                 .orElse(this);
     }
 
     Run with(Outcome other) {
-        return new Run(phase, trial, options, other);
+        return new Run(phase, isMain, trial, options, other);
     }
 
     /**
@@ -68,8 +70,6 @@ public record Run(Phase phase, Trial trial, List<String> options, Outcome outcom
      * @param arguments name the node and the strictness, and are quoted for a shell
      */
     public String command(String arguments) {
-        var words = new ArrayList<>(List.of(Repository.launcher(), "check", arguments));
-        options.forEach(option -> words.add(Shell.quoted(option)));
-        return String.join(" ", words) + " --seed " + seed();
+        return options.replayCommand(Repository.launcher() + " check " + arguments, seed());
     }
 }

@@ -1,45 +1,33 @@
 package bench.check;
 
-import bench.run.Outcome;
+import bench.run.Proof;
+import bench.run.RunKind;
+import bench.run.RunOptions;
 import bench.run.Trial;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
- * Gives each seed its run. In a series of small or stress runs each seed has other settings, because no single setting
- * finds every bug. This is known as swarm testing.
+ * Gives each seed of one kind its run.
+ *
+ * @param options gives the options of {@code check} that, with {@code --seed}, replay a seed's run
+ * @param kind is empty for official and stress runs
+ * @param isMain whether the result counts and measures all of its runs. Of another series, it keeps only a new finding.
  */
-public interface RunSeries {
-    Trial trial(long seed);
-
-    /** Returns the options of {@code check} that, with {@code --seed}, replay this seed's run. */
-    List<String> options(long seed);
-
-    /** Removes from an outcome what this kind of run cannot prove. */
-    default Outcome narrow(Outcome outcome) {
-        return outcome;
+public record RunSeries(LongFunction<Trial> trials, LongFunction<RunOptions> options, Optional<RunKind> kind, boolean isMain) {
+    public Trial trial(long seed) {
+        return trials.apply(seed);
     }
 
-    /** Returns a series that repeats a failed seed with milder settings. If that fails too, it counts instead. */
-    default Optional<RunSeries> control() {
-        return Optional.empty();
+    public RunOptions options(long seed) {
+        return options.apply(seed);
     }
 
-    /** Returns those of the finished runs that count for the verdict. */
-    default List<Run> select(List<Run> runs) {
-        return runs;
+    Proof proof() {
+        return kind.map(RunKind::proof).orElse(Proof.EVERYTHING);
     }
 
-    /** The same trial for every seed. */
-    record Fixed(Trial trial, List<String> options) implements RunSeries {
-        @Override
-        public Trial trial(long seed) {
-            return trial;
-        }
-
-        @Override
-        public List<String> options(long seed) {
-            return options;
-        }
+    boolean prefersViolations() {
+        return kind.filter(RunKind::prefersViolations).isPresent();
     }
 }

@@ -14,6 +14,16 @@ public interface Runner {
      */
     Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode);
 
+    /** @param whenUp may be called, more than once, after the nodes have started */
+    default Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
+        return run(trial, seed, inspectsNode);
+    }
+
+    /** Returns how many small runs may be in progress beside the other runs, or 0 if they must come first. */
+    default int smallRunsAtOnce() {
+        return 0;
+    }
+
     /** Returns how many runs may be in progress at the same time. */
     default int parallelism() {
         return 1;

@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.run.RunOptions;
 import bench.checker.Anomaly;
 import bench.run.Failure;
 import bench.run.Simulation;
@@ -35,7 +36,7 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
                 .seeds()
                 .getFirst();
         // An official run checks determinism, because two runs as small as a search's often agree by luck.
-        CheckRequest oneRun = CheckRequest.of(request.subject(), List.of(trial), request.options())
+        CheckRequest oneRun = CheckRequest.of(request.subject(), List.of(trial), request.options().words())
                 .with(CheckRequest.Mode.OFFICIAL)
                 .with(SeedChoice.only(firstSeed));
         Monitor withoutProgress = Monitor.silent();
@@ -62,10 +63,9 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
     }
 
     private static Run asRun(Failure failure, CheckRequest request) {
-        var options = new ArrayList<>(request.options());
-        options.addAll(
-                List.of(SCHEDULE, failure.trial().schedule().orElseThrow().toString()));
-        return new Run(Phase.SEARCH, failure.trial(), options, failure.outcome());
+        String schedule = failure.trial().schedule().orElseThrow().toString();
+        RunOptions options = request.options().followedBy(List.of(SCHEDULE, schedule));
+        return new Run(Phase.SEARCH, true, failure.trial(), options, failure.outcome());
     }
 
     /** Returns the faults that the user asked for, or else all that the stage must survive. */

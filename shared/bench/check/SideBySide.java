@@ -15,6 +15,9 @@ public final class SideBySide {
     private static final double NODES_PER_CORE = 10;
     private static final double OPERATIONS_PER_SECOND_PER_CORE = 1_000;
 
+    private static final int SMALL_RUN_NODES_PER_CORE = 25;
+    private static final int MAX_SMALL_RUNS = 16;
+
     private SideBySide() {}
 
     /** Returns a number from 1 to {@value #MAX_RUNS} that suits the heaviest of the trials. */
@@ -30,7 +33,12 @@ public final class SideBySide {
         return Math.clamp((long) (cores / coresPerRun), 1, MAX_RUNS);
     }
 
-    private static boolean hasLatencyLimit(Trial trial) {
+    /** Returns how many small runs fit beside those. Each has a second or so of load, and then waits. */
+    public static int smallRuns(List<Trial> trials, int cores) {
+        return Math.clamp((long) SMALL_RUN_NODES_PER_CORE * cores / trials.getFirst().options().nodeCount(), 1, MAX_SMALL_RUNS);
+    }
+
+    static boolean hasLatencyLimit(Trial trial) {
         return trial.limits().medianMillis() != null || trial.limits().maxMillis() != null;
     }
 

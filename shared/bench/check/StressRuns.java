@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.run.RunOptions;
 import bench.run.Limits;
 import bench.run.ProcessFaults;
 import bench.run.Stage;
@@ -25,7 +26,7 @@ import sim.runtime.Randomness;
  * The runs of {@code --stress}. Each seed draws a cluster, clients, latency, and some of the allowed faults at a pace of
  * their own. Whatever the user has set with an option stays as it is.
  */
-public final class StressRuns implements RunSeries {
+public final class StressRuns {
     public static final String OPTION = "--stress";
 
     /** The limits of what a backend can run. */
@@ -69,19 +70,17 @@ public final class StressRuns implements RunSeries {
     private static final double MIN_LATENCY_MILLIS = 1;
 
     private final Trial base;
-    private final List<String> given;
+    private final RunOptions given;
     private final Backend backend;
     private final List<Fault> allowed;
     private final Optional<StageRuns> ofStage;
 
-    /**
-     * @param trials the runs that the target would get without stress
-     * @param given Maelstrom's options from the command line
-     */
-    StressRuns(Target target, List<Trial> trials, List<String> given, Backend backend) {
-        this.base = trials.getLast().with(TaskWorkload.audited(trials.getLast().workload()));
-        this.given = given;
-        this.backend = backend;
+    StressRuns(CheckRequest request) {
+        Target target = request.target();
+        Trial last = request.trials().getLast();
+        this.base = last.with(TaskWorkload.audited(last.workload()));
+        this.given = request.options();
+        this.backend = request.isSimulated() ? Backend.SIMULATOR : Backend.PROCESSES;
         this.allowed = allowedFaults(target).stream()
                 .filter(fault -> backend == Backend.SIMULATOR || ProcessFaults.isPossible(fault))
                 .toList();
@@ -91,7 +90,7 @@ public final class StressRuns implements RunSeries {
     /** Without a stage, nothing says that the nodes should survive a crash. */
     private Set<Fault> allowedFaults(Target target) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
-        if (given.contains("--faults") || given.contains("--nemesis")) {
+        if (given.has("--faults") || given.has("--nemesis")) {
             faults.addAll(base.options().faults());
             if (base.options().partition()) {
                 faults.add(Fault.PARTITION);
@@ -105,19 +104,11 @@ public final class StressRuns implements RunSeries {
         return faults;
     }
 
-    @Override
-    public List<String> options(long seed) {
-        var words = new ArrayList<>(given);
-        words.add(OPTION);
-        return words;
-    }
-
-    @Override
-    public Trial trial(long seed) {
+    Trial trial(long seed) {
         RandomGenerator random = new Randomness(seed).stream("stress run");
         var draw = new StageRuns.Draw(seed, base, allowed, random, () -> chooseLatencyMillis(random));
         boolean isOnlyLatencyGiven =
-                given.stream().filter(word -> word.startsWith("--")).allMatch(LATENCY_OPTIONS::contains);
+                given.options().stream().map(RunOptions.Option::name).allMatch(LATENCY_OPTIONS::contains);
         return ofStage.filter(_ -> isOnlyLatencyGiven)
                 .flatMap(runs -> runs.trial(draw))
                 .orElseGet(() -> drawn(seed, random));
@@ -149,11 +140,11 @@ public final class StressRuns implements RunSeries {
     }
 
     private <T> T choose(String option, T givenValue, T drawn) {
-        return given.contains(option) ? givenValue : drawn;
+        return given.has(option) ? givenValue : drawn;
     }
 
     /** Returns how many runs a check makes by default. */
-    int runs() {
+    int count() {
         return Math.min(backend.runs, ofStage.map(StageRuns::count).orElse(backend.runs));
     }
 
@@ -181,8 +172,7 @@ public final class StressRuns implements RunSeries {
     /** A concurrency such as {@code 2n} grows with the cluster. */
     private int givenClients(int nodes) {
         Options official = base.options();
-        int option = given.indexOf("--concurrency");
-        boolean isPerNode = option >= 0 && given.get(option + 1).endsWith("n");
+        boolean isPerNode = given.value("--concurrency").orElse("").endsWith("n");
         return isPerNode ? official.concurrency() / official.nodeCount() * nodes : official.concurrency();
     }
 

@@ -1,5 +1,7 @@
 package bench.check;
 
+import bench.run.Stages;
+import bench.run.StageDefinition;
 import bench.run.Arguments;
 import bench.run.Stage;
 import bench.run.Trial;
@@ -177,7 +179,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         boolean hasSameGuarantees = asked.workload().equals(official.getFirst().workload())
                 && asked.consistencyModels().equals(official.getFirst().consistencyModels())
                 && Objects.equals(asked.availability(), official.getFirst().availability());
-        return Task.of(stage.id())
+        return Stages.find(stage.id()).map(StageDefinition::task)
                 .filter(_ -> hasSameGuarantees)
                 .map(task -> trial.with(new TaskWorkload<>(trial.workload(), task, !official.contains(asked))))
                 .orElse(trial);

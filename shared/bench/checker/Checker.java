@@ -22,9 +22,8 @@ import java.util.Set;
  * was written, provided that the reply contains no number but 0. Otherwise it reports the reply and the last state change
  * before it.
  *
- * <p>A new anomaly of a built-in checker needs an entry in the catalogue, {@code challenges/exercises/anomalies.toml},
- * whose first lines give the format, and a node in {@code tests/gallery/nodes} that shows it. The checker of your own
- * workload may use any names.
+ * <p>To add an anomaly to a built-in checker, follow the first lines of {@code challenges/exercises/anomalies.toml}. The
+ * checker of your own workload may use any names.
  */
 public interface Checker<A> {
     Findings check(History<A> history);

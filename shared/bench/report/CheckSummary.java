@@ -94,7 +94,7 @@ public record CheckSummary(
                         .findFirst()
                         .or(result::decisiveRun)
                         .filter(run -> run.phase() != Phase.OFFICIAL_RUNS)
-                        .map(Run::options)
+                        .map(run -> run.options().words())
                         .orElse(List.of()),
                 hasMessages ? perOperation(measured, Stats::busiestNodeMessages) : null,
                 consistency(all),

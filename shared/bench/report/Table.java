@@ -1,5 +1,6 @@
 package bench.report;
 
+import bench.checker.Anomaly;
 import static java.util.stream.Collectors.joining;
 
 import bench.check.CheckResult;
@@ -121,6 +122,8 @@ public final class Table {
             if (!isToldBelow && hasRun)
                 check.runs()
                         .filter(run -> run.seed() == anomaly.seed() && (anomaly.fails() || run.isOwnRunWithWarning()))
+                        .filter(run -> run.failed() == anomaly.fails())
+                        .filter(run -> run.outcome().anomalies().stream().map(Anomaly::type).anyMatch(anomaly.type()::equals))
                         .findFirst()
                         .filter(run -> explained.orElse(null) != run)
                         .ifPresent(run -> out.println("        replay: " + check.replay(run)));

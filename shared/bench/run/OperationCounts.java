@@ -19,6 +19,7 @@ public final class OperationCounts {
     /** Kafka's clients crash on purpose. No node can reply to that operation. */
     public static final String CLIENT_CRASH = "crash";
 
+    static final String NEVER_OK = "never ok";
     static final String UNANSWERED = "unanswered";
 
     private final Map<String, Counts> byType = new TreeMap<>();
@@ -98,7 +99,7 @@ public final class OperationCounts {
         Optional<Op<?>> failed = firstError(type);
         String detail = failed.map(op -> "; the first error: " + op.error()).orElse("");
         return new Symptom.NeverOk(type, failed.flatMap(Op::errorCode))
-                .fails("never ok", "no " + type + " succeeded" + detail);
+                .fails(NEVER_OK, "no " + type + " succeeded" + detail);
     }
 
     private Optional<Op<?>> firstError(String type) {

@@ -1,5 +1,6 @@
 package bench.run;
 
+import bench.task.Rule;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.checker.Checker;
@@ -47,7 +48,7 @@ public final class Opinions {
     private Opinions(WorkloadRun<?> run, Findings findings, OperationCounts counts) {
         this.run = run;
         this.trial = run.trial();
-        this.task = TaskWorkload.taskOf(run.workload()).map(posed -> ExtraRules.addedTo(posed, trial));
+        this.task = TaskWorkload.taskOf(run.workload()).map(this::withRecovery);
         this.traffic = run.engine().network().traffic();
         this.findings = findings;
         this.counts = counts;
@@ -63,8 +64,8 @@ public final class Opinions {
         var counts = new OperationCounts(history);
         var anomalies = new ArrayList<>(findings.anomalies());
         anomalies.addAll(counts.tooFewSuccesses(trial.options(), Map.of()));
-        anomalies.replaceAll(trial.strictness()::apply);
-        return new Opinion(findings, List.copyOf(anomalies), findings.vacuous(), counts.timeoutRemarks());
+        Ruling ruling = Ruling.of(anomalies, Optional.empty(), Proof.EVERYTHING, trial.strictness());
+        return new Opinion(findings, ruling.anomalies(), findings.vacuous(), counts.timeoutRemarks());
     }
 
     /**
@@ -125,7 +126,7 @@ public final class Opinions {
             anomalies.addAll(run.unfinishedWork());
         }
         if (trial.stress().isPresent()) {
-            anomalies.removeIf(anomaly -> !ShortRuns.isAboutSafety(anomaly));
+            anomalies.removeIf(anomaly -> !Proof.SAFETY.proves(anomaly));
             if (nodesWorked) {
                 checkRecovery(trial.stress().get());
             }
@@ -137,8 +138,10 @@ public final class Opinions {
         }
         run.violation().map(Symptom::brokenRule).ifPresent(anomalies::addFirst);
         run.unjudgedSteps().ifPresent(remarks::add);
-        task.ifPresent(this::applyRules);
-        anomalies.replaceAll(trial.strictness()::apply);
+        Ruling ruling = Ruling.of(anomalies, task, Proof.EVERYTHING, trial.strictness());
+        anomalies.clear();
+        anomalies.addAll(ruling.anomalies());
+        remarks.addAll(ruling.remarks());
         if (nodesWorked) {
             anomalies.removeIf(this::onlyFollowsFromAnEmptyRun);
         }
@@ -148,15 +151,15 @@ public final class Opinions {
         return new Opinion(findings, List.copyOf(anomalies), whyVacuous(), List.copyOf(remarks));
     }
 
-    private void applyRules(Task rules) {
-        List<Anomaly> found = List.copyOf(anomalies);
-        anomalies.clear();
-        for (Anomaly anomaly : found) {
-            rules.judge(anomaly)
-                    .ifPresentOrElse(
-                            anomalies::add,
-                            () -> remarks.add(anomaly.type() + ", which the task allows: " + anomaly.text()));
+    /** A test may require recovery of a stage that only warns about it. */
+    private Task withRecovery(Task posed) {
+        boolean isAdded = trial.stress().filter(Stress::requiresRecovery).isPresent() && !posed.forbids(Failover.NO_FAILOVER);
+        if (!isAdded) {
+            return posed;
         }
+        var rules = new ArrayList<>(posed.ownRules());
+        rules.add(new Rule(Rule.Kind.FAILS, "Every node serves after the faults.", List.of(Liveness.UNRESPONSIVE, Refusals.OUT_OF_SERVICE)));
+        return new Task(posed.stage(), rules, posed.stepRules());
     }
 
     /** Partitions never come between a client and its node, so a task can ask for replies during them. */

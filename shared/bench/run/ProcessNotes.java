@@ -1,5 +1,6 @@
 package bench.run;
 
+import java.util.Set;
 import bench.checker.Anomaly;
 import bench.history.Op;
 import java.util.ArrayList;
@@ -9,8 +10,10 @@ import java.util.function.Function;
 import node.RpcError;
 
 /** Says what the verdict on a run of processes would hide: that few operations succeeded, or that a node fell silent. */
-final class ProcessNotes {
+public final class ProcessNotes {
     private static final String SILENT_NODES = "silent nodes";
+
+    private static final Set<String> DEPEND_ON_SPEED = Set.of(SILENT_NODES, "late answer", "late request", "unavailable", "unanswered", Liveness.UNRESPONSIVE, Refusals.OUT_OF_SERVICE);
 
     /** Two mistakes look alike from outside, and are so common that they are named. */
     private static final String NO_REPLY_AT_ALL =
@@ -34,6 +37,15 @@ final class ProcessNotes {
         });
         Outcome noted = unavailability(outcome).map(outcome::remarking).orElse(outcome);
         return notes.isEmpty() ? noted : noted.with(Anomaly.warns(SILENT_NODES, 1, String.join("\n", notes)));
+    }
+
+    /** Returns a small run without the anomalies that a slow machine can cause. The official runs judge those. */
+    public static Outcome withoutSlowness(Outcome outcome) {
+        boolean isDoubtful = outcome.stats().invocations() == 0
+                || outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Outcome.BUSY_MACHINE));
+        return outcome.withOnly(outcome.anomalies().stream()
+                .filter(anomaly -> !isDoubtful && !DEPEND_ON_SPEED.contains(anomaly.type()))
+                .toList());
     }
 
     private static boolean gotNoReply(Outcome outcome) {

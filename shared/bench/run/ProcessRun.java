@@ -21,6 +21,7 @@ import sim.nemesis.Nemesis;
 public final class ProcessRun<A> {
     private static final long LOOK_EVERY_NANOS = 200_000_000;
     private static final long LATE_MILLIS = 20;
+    private static final long STALLED_MILLIS = 1_000;
     private static final String INIT_TIMEOUT_ADVICE =
             ". Check that it is not stuck, ends each message with a newline, and flushes stdout";
     private static final long MAX_TRACE_BYTES = 200_000_000;
@@ -166,7 +167,8 @@ public final class ProcessRun<A> {
         long lateMillis = latestNanos / 1_000_000;
         boolean isTooSlow =
                 outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Limits.TOO_SLOW));
-        return isTooSlow && lateMillis >= LATE_MILLIS
+        boolean wasStalled = lateMillis >= STALLED_MILLIS && !outcome.anomalies().isEmpty();
+        return wasStalled || (isTooSlow && lateMillis >= LATE_MILLIS)
                 ? outcome.with(Anomaly.warns(
                         Outcome.BUSY_MACHINE,
                         1,

@@ -13,19 +13,7 @@ import sim.fault.Fault;
 /**
  * A stage of the course and its official runs.
  *
- * <p>To add a stage, declare it in {@link #ALL}, and refine it with {@link #optional}, {@link #stressed},
- * {@link #stressedBy}, {@link #excusedBy} or {@link #alsoSurviving}. The verbs read that list, and recognise the id in a
- * file name such as {@code 3c-mine.java}. {@code ./jbang test} then fails until each of these agrees with it:
- *
- * <ul>
- *   <li>The solution, {@code challenges/ID.java}, and its alias in {@code jbang-catalog.json}, with
- *       {@code "optional": true} for an optional stage. The workshop copies the solution's other {@code //SOURCES} to
- *       {@code given/}.
- *   <li>An exercise in {@code challenges/exercises/exercises.toml}, and its entry in {@code solutions/completions.toml}.
- *   <li>Its rules, in {@code bench.task.Task}.
- *   <li>The chapter, {@code challenges/ID.adoc}, and its place in {@code docs/site/Course.java}.
- *   <li>If the stage has an excuse, its row in {@code docs/networks-and-faults.adoc}.
- * </ul>
+ * <p>This is the public view of a declaration in {@link Stages}, which explains how to add one.
  *
  * @param id as in {@code challenges/3c.java}
  * @param runs every one of them has to pass
@@ -60,108 +48,11 @@ public record Stage(
         }
     }
 
-    private static final String BROADCAST_25 = "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100";
-    private static final String TXN =
-            "-w txn-rw-register --concurrency 2n --time-limit 20 --rate 1000 --availability total";
+    /** It is kept here, because two classes whose constants need each other can deadlock while they load. */
+    static final List<StageDefinition> DEFINITIONS = Stages.declare();
 
-    /** The partitions last long enough to require a leader of the majority while they do. */
-    private static final String ELECTION =
-            "-w election --node-count 5 --time-limit 60 --rate 10 --nemesis partition --nemesis-interval 20";
-
-    private static final String LIN_KV =
-            "-w lin-kv --node-count 3 --concurrency 2n --time-limit 20 --rate 100 --nemesis partition"
-                    + " --nemesis-interval 3";
-
-    private static final String THREE_GROUPS =
-            " --node-count 9 --concurrency 2n --time-limit 20 --rate 50 --nemesis partition --nemesis-interval 3";
-
-    /** Every simulated stage, in the order of the course. This is the only place that declares one. */
-    public static final List<Stage> ALL = List.of(
-            stage("1", "Echo", "-w echo --node-count 1 --time-limit 10").excusedBy(Excuse.ALWAYS_REPLIES),
-            stage(
-                    "2",
-                    "Unique IDs",
-                    "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total --nemesis"
-                            + " partition"),
-            stage("3a", "Broadcast: one node", "-w broadcast --node-count 1 --time-limit 20 --rate 10")
-                    .excusedBy(Excuse.SINGLE_NODE),
-            stage("3b", "Broadcast: many nodes", "-w broadcast --node-count 5 --time-limit 20 --rate 10")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
-            stage(
-                            "3c",
-                            "Broadcast: partitions",
-                            "-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
-            new Stage(
-                            "3d",
-                            "Broadcast: fast, few messages",
-                            List.of(
-                                    new Official(BROADCAST_25, new Limits(30d, 400d, 600d)),
-                                    new Official(BROADCAST_25 + " --nemesis partition", Limits.NONE)))
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
-            new Stage(
-                            "3e",
-                            "Broadcast: fewer messages",
-                            List.of(
-                                    new Official(BROADCAST_25, new Limits(20d, 1000d, 2000d)),
-                                    new Official(BROADCAST_25 + " --nemesis partition", Limits.NONE)))
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
-            stage(
-                            "4",
-                            "Grow-only counter",
-                            "-w g-counter --node-count 3 --time-limit 20 --rate 100 --nemesis partition")
-                    .excusedBy(Excuse.COLD_CACHE),
-            stage("5a", "Log: one node", "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
-                    .excusedBy(Excuse.SINGLE_NODE),
-            stage("5b", "Log: many nodes", "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
-                    .excusedBy(Excuse.SINGLE_OWNER),
-            stage("5c", "Log: few messages", "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
-            stage("6a", "Transactions: one node", TXN + " --node-count 1 --consistency-models read-uncommitted")
-                    .excusedBy(Excuse.SINGLE_NODE),
-            stage(
-                            "6b",
-                            "Transactions: read uncommitted",
-                            TXN + " --node-count 2 --consistency-models read-uncommitted",
-                            TXN + " --node-count 2 --consistency-models read-uncommitted --nemesis partition")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
-            stage(
-                            "6c",
-                            "Transactions: read committed",
-                            TXN + " --node-count 2 --consistency-models read-committed --nemesis partition")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
-            stage("8a", "Raft: leader election", ELECTION)
-                    .excusedBy(Excuse.NO_DISK)
-                    .optional()
-                    .stressed(),
-            stage("8b", "Raft: a replicated log", LIN_KV)
-                    .excusedBy(Excuse.NO_DISK)
-                    .optional()
-                    .stressed(),
-            stage("8c", "Raft: persistence", LIN_KV)
-                    .alsoSurviving(Fault.POWER_LOSS)
-                    .optional()
-                    .stressed(),
-            stage("8d", "Raft: snapshots", LIN_KV + " --disk-quota 64")
-                    .alsoSurviving(Fault.POWER_LOSS)
-                    .optional()
-                    .stressed(),
-            stage("8e", "Raft: membership changes", LIN_KV.replace("lin-kv", "lin-kv-members") + " --disk-quota 64")
-                    .alsoSurviving(Fault.POWER_LOSS)
-                    .optional()
-                    .stressed(),
-            stage("9a", "Shards: several Raft groups", "-w kv-sharded" + THREE_GROUPS)
-                    .alsoSurviving(Fault.POWER_LOSS)
-                    .optional()
-                    .stressedBy(new ShardRuns()),
-            stage("9b", "Shards: moving a shard", "-w kv-moving" + THREE_GROUPS)
-                    .alsoSurviving(Fault.POWER_LOSS)
-                    .optional()
-                    .stressedBy(new ShardRuns()),
-            stage("9c", "Shards: two-phase commit", "-w txn-sharded" + THREE_GROUPS)
-                    .alsoSurviving(Fault.POWER_LOSS)
-                    .optional()
-                    .stressedBy(new ShardRuns()));
+    /** Every simulated stage, in the order of the course. */
+    public static final List<Stage> ALL = DEFINITIONS.stream().map(StageDefinition::stage).toList();
 
     /** The stages that a plain {@code check} runs. */
     public static final List<Stage> DEFAULT =
@@ -170,15 +61,6 @@ public record Stage(
     /** Creates a stage that a plain {@code check} runs, and whose solution must survive the standard faults. */
     public Stage(String id, String title, List<Official> runs) {
         this(id, title, runs, Optional.empty(), Set.of(), false, Optional.empty());
-    }
-
-    private static Stage stage(String id, String title, String... arguments) {
-        return new Stage(
-                id,
-                title,
-                List.of(arguments).stream()
-                        .map(run -> new Official(run, Limits.NONE))
-                        .toList());
     }
 
     /** Returns this stage, whose solution need not survive the faults of {@code reason}. */
@@ -241,7 +123,7 @@ public record Stage(
         Stage stage = find(id).orElseThrow(() ->
                 new IllegalArgumentException("there is no simulated stage \"" + id + "\"; name one such as 3c"));
         return new TaskWorkload<>(
-                stage.runs.getFirst().with(List.of()).workload(), Task.of(id).orElseThrow(), audits);
+                stage.runs.getFirst().with(List.of()).workload(), Stages.task(id), audits);
     }
 
     /** Returns the lettered stages of a number, such as 8a to 8e for 8. */

@@ -59,7 +59,7 @@ final class WorkloadRun<A> {
         this.initTimeoutAdvice = initTimeoutAdvice;
         this.steps = TaskWorkload.taskOf(workload)
                 .filter(task -> task.forbids(StepRule.ANOMALY))
-                .map(task -> new StepJudge(engine, task.stage(), StepRule.upTo(task.stage()), this::stopIfStrict));
+                .map(task -> new StepJudge(engine, task.stage(), task.stepRules(), this::stopIfStrict));
         steps.ifPresent(engine::observeWith);
     }
 

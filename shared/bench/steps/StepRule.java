@@ -55,11 +55,8 @@ public final class StepRule {
         return remark.contains(NOT_APPLIED);
     }
 
-    /** Returns the rules of a stage and of those that it builds on. Stage 9 builds on 8d. */
-    public static List<StepRule> upTo(String stage) {
-        if (!stage.startsWith("8") && !stage.startsWith("9")) {
-            return List.of();
-        }
+    /** Returns the rules that the chapters of these stages introduce. */
+    public static List<StepRule> introducedBy(List<String> stages) {
         return Stream.of(
                         ElectionRules.ALL,
                         LogRules.ALL,
@@ -68,8 +65,7 @@ public final class StepRule {
                         ShardRules.ALL,
                         CommitRules.ALL)
                 .flatMap(List::stream)
-                .filter(rule -> rule.stage.compareTo(stage) <= 0)
-                .filter(rule -> !rule.stage.equals("8e") || stage.equals("8e"))
+                .filter(rule -> stages.contains(rule.stage))
                 .toList();
     }
 

@@ -1,5 +1,7 @@
 package bench.store;
 
+import bench.workload.Options;
+import java.util.ArrayList;
 import bench.edn.EdnHistory;
 import bench.run.Outcome;
 import bench.run.Trial;
@@ -36,13 +38,15 @@ public final class ResultsFolder {
 
     private final Store store;
     private final Path folder;
-    private final List<Trial> trials;
+    private final List<Options> runs = new ArrayList<>(); // numbered as they appear
+    private final int officialRuns;
     private final AtomicReference<IOException> problem = new AtomicReference<>();
 
     /** Creates the folder for a check that consists of {@code trials}. */
     public ResultsFolder(Store store, List<Trial> trials) throws IOException {
         this.store = store;
-        this.trials = List.copyOf(trials);
+        trials.forEach(trial -> runs.add(trial.options()));
+        this.officialRuns = trials.size();
         this.folder = store.createFolder(trials.getFirst().options().workload(), Instant.now());
     }
 
@@ -106,9 +110,13 @@ public final class ResultsFolder {
         return Optional.ofNullable(problem.get());
     }
 
-    private Path folderOf(Trial trial, long seed) {
-        String prefix =
-                trials.size() == 1 || trial.stress().isPresent() ? "" : "run-" + (trials.indexOf(trial) + 1) + "-";
+    private synchronized Path folderOf(Trial trial, long seed) {
+        if (trial.stress().isEmpty() && !runs.contains(trial.options())) {
+            runs.add(trial.options());
+        }
+        int number = runs.indexOf(trial.options()) + 1;
+        boolean needsNoNumber = trial.stress().isPresent() || (number == 1 && officialRuns == 1);
+        String prefix = needsNoNumber ? "" : "run-" + number + "-";
         return folder.resolve(OTHER_RUNS).resolve(prefix + "seed-" + seed);
     }
 

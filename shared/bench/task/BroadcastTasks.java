@@ -8,11 +8,10 @@ import static bench.task.Rule.warns;
 import java.util.List;
 
 /** The rules of stages 3a to 3e. */
-final class BroadcastTasks {
+public final class BroadcastTasks {
     static final Rule FINAL_READS = warns("Every node still serves reads at the end of the run.", "never-read");
 
-    private static final Task ONE_NODE = new Task(
-            "3a",
+    public static final List<Rule> ONE_NODE = List.of(
             fails(
                     "No value is lost: the last read of the run contains every value that was acknowledged, or that an"
                             + " earlier read returned.",
@@ -26,21 +25,21 @@ final class BroadcastTasks {
             allows("A read may list its values in any order, and `null` counts as an empty list."),
             notChecked("Values other than integers."));
 
-    private static final Task MANY_NODES = ONE_NODE.extendedTo(
-            "3b",
+    public static final List<Rule> MANY_NODES = Rule.extend(
+            ONE_NODE,
             warns("The final reads of all nodes list the same values.", "diverged"),
             allows("The nodes may ignore the suggested topology."));
 
-    private static final Task PARTITIONS = MANY_NODES.extendedTo(
-            "3c",
+    public static final List<Rule> PARTITIONS = Rule.extend(
+            MANY_NODES,
             warns(
                     "Every request succeeds within five seconds, even during a partition, because clients can always"
                             + " reach their node.",
                     "unanswered"),
             notChecked("That the nodes stop sending once every node has every value. Take that as an extra goal."));
 
-    private static final Task FAST = MANY_NODES.extendedTo(
-            "3d",
+    public static final List<Rule> FAST = Rule.extend(
+            MANY_NODES,
             fails(
                     "The nodes send fewer than 30 server messages per operation. This limit and the next two apply"
                             + " only without partitions.",
@@ -48,16 +47,14 @@ final class BroadcastTasks {
             fails("The median stable latency is below 400 ms.", "too slow"),
             fails("The maximum stable latency is below 600 ms.", "too slow"));
 
-    private static final Task FRUGAL = MANY_NODES.extendedTo(
-            "3e",
+    public static final List<Rule> FRUGAL = Rule.extend(
+            MANY_NODES,
             fails(
                     "The nodes send fewer than 20 server messages per operation. This limit and the next two apply"
                             + " only without partitions.",
                     "too many messages"),
             fails("The median stable latency is below 1 s.", "too slow"),
             fails("The maximum stable latency is below 2 s.", "too slow"));
-
-    static final List<Task> ALL = List.of(ONE_NODE, MANY_NODES, PARTITIONS, FAST, FRUGAL);
 
     private BroadcastTasks() {}
 }

@@ -7,9 +7,8 @@ import static bench.task.Rule.notChecked;
 import java.util.List;
 
 /** The rules of stage 4. */
-final class CounterTasks {
-    private static final Task COUNTER = new Task(
-            "4",
+public final class CounterTasks {
+    public static final List<Rule> COUNTER = List.of(
             fails(
                     "Each final read equals the sum of all acknowledged adds, plus any that timed out and count.",
                     "wrong final read"),
@@ -19,8 +18,6 @@ final class CounterTasks {
             allows("Reads during the run may be out of date, and may even miss their own client's adds.", "stale"),
             allows("An add that timed out may count or not, on each node.", "diverged"),
             notChecked("That the count is in `seq-kv` and not just in memory."));
-
-    static final List<Task> ALL = List.of(COUNTER);
 
     private CounterTasks() {}
 }

@@ -7,24 +7,20 @@ import static bench.task.Rule.notChecked;
 import java.util.List;
 
 /** The rules of stages 1 and 2. */
-final class IntroductoryTasks {
-    private static final Task ECHO = new Task(
-            "1",
+public final class IntroductoryTasks {
+    public static final List<Rule> ECHO = List.of(
             fails("Every request must get a reply. A client waits five seconds for it.", "unanswered"),
             fails("Each request gets a reply whose `echo` equals that of the request.", "mismatch"),
             allows("A reply may take any time below those five seconds."),
             notChecked("Values of `echo` other than strings, and unknown fields in a body."));
 
-    private static final Task UNIQUE_IDS = new Task(
-            "2",
+    public static final List<Rule> UNIQUE_IDS = List.of(
             fails("No two replies contain the same ID, across all nodes and the whole run.", "duplicated"),
             fails(
                     "Every request succeeds within five seconds, even during a partition. This is called _total"
                             + " availability_.",
                     "unavailable"),
             allows("An ID may be any JSON value, and IDs may come in any order."));
-
-    static final List<Task> ALL = List.of(ECHO, UNIQUE_IDS);
 
     private IntroductoryTasks() {}
 }

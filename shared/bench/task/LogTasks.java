@@ -8,9 +8,8 @@ import static bench.task.Rule.warns;
 import java.util.List;
 
 /** The rules of stages 5a to 5c. */
-final class LogTasks {
-    private static final Task ONE_NODE = new Task(
-            "5a",
+public final class LogTasks {
+    public static final List<Rule> LOG = List.of(
             fails(
                     "No two messages of a log have the same offset, and no message appears at two offsets.",
                     "inconsistent-offsets",
@@ -56,8 +55,6 @@ final class LogTasks {
                     + " clients."),
             notChecked("A deliberate commit of an old offset. Clients commit only what they have just polled."),
             notChecked("Messages other than integers, and keys that a poll returns unasked."));
-
-    static final List<Task> ALL = List.of(ONE_NODE, ONE_NODE.extendedTo("5b"), ONE_NODE.extendedTo("5c"));
 
     private LogTasks() {}
 }

@@ -8,7 +8,7 @@ import static bench.task.Rule.warns;
 import java.util.List;
 
 /** The rules of stages 8a to 8e. */
-final class RaftTasks {
+public final class RaftTasks {
     static final Rule NO_SERVICES = fails("The nodes do not use Maelstrom's key-value stores.", "forbidden service");
 
     static final Rule RECOVERY = fails(
@@ -26,8 +26,7 @@ final class RaftTasks {
     private static final Rule SLOW_ELECTIONS =
             allows("An election timeout may be anything from 150 ms to a few seconds.");
 
-    private static final Task ELECTION = new Task(
-            "8a",
+    public static final List<Rule> ELECTION = List.of(
             fails(
                     "No two replies, from any nodes at any times, name different leaders for the same term.",
                     "two leaders"),
@@ -49,8 +48,7 @@ final class RaftTasks {
             SLOW_ELECTIONS,
             notChecked("That a node replies at once, without asking other nodes."));
 
-    private static final Task LOG = new Task(
-            "8b",
+    public static final List<Rule> LOG = List.of(
             fails(
                     "The history of each key is _linearizable_: every operation appears to take effect at one instant"
                             + " between its request and its reply. So a read on any node sees every write that has been"
@@ -72,22 +70,22 @@ final class RaftTasks {
             ONE_WAY_FAILOVER,
             notChecked("Keys and values other than integers."));
 
-    private static final Task PERSISTENCE = LOG.extendedTo(
-            "8c",
+    public static final List<Rule> PERSISTENCE = Rule.extend(
+            LOG,
             fails(
                     "All of this holds across crashes. In particular, no acknowledged write is lost, and no request"
                             + " takes effect twice because the node that forwarded it restarts.",
                     "nonlinearizable"));
 
-    private static final Task SNAPSHOTS = PERSISTENCE.extendedTo(
-            "8d",
+    public static final List<Rule> SNAPSHOTS = Rule.extend(
+            PERSISTENCE,
             fails(
                     "No node ever exceeds the quota, even while it is cut off for minutes and its clients keep sending"
                             + " requests.",
                     "node failure"));
 
-    private static final Task MEMBERSHIP = SNAPSHOTS.extendedTo(
-            "8e",
+    public static final List<Rule> MEMBERSHIP = Rule.extend(
+            SNAPSHOTS,
             fails(
                     "Every original member is replaced, the leader included. Once the faults are over, each remaining"
                             + " change succeeds within 30 seconds, and then every member serves reads.",
@@ -99,8 +97,6 @@ final class RaftTasks {
             allows("A node may use joint consensus, if it marks joint entries with a new operation or field."
                     + " The step rules about members and majorities then do not apply."),
             notChecked("That a new member has the data, unless its files hold numbers as text."));
-
-    static final List<Task> ALL = List.of(ELECTION, LOG, PERSISTENCE, SNAPSHOTS, MEMBERSHIP);
 
     private RaftTasks() {}
 }

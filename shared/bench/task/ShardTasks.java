@@ -8,7 +8,7 @@ import bench.checker.txn.ListAppendChecker;
 import java.util.List;
 
 /** The rules of stages 9a to 9c. */
-final class ShardTasks {
+public final class ShardTasks {
     private static final Rule NO_FALSE_MOVE = fails(
             "The reply to `move_shard` is true. In particular, a move to a group without a majority is not confirmed.",
             "false move");
@@ -24,8 +24,7 @@ final class ShardTasks {
                     + " service.",
             "stranded shard");
 
-    private static final Task GROUPS = new Task(
-            "9a",
+    public static final List<Rule> GROUPS = List.of(
             fails(
                     "The history of each key is linearizable, and a request takes effect at most once, wherever a node"
                             + " retries it.",
@@ -43,8 +42,8 @@ final class ShardTasks {
             RaftTasks.ONE_WAY_FAILOVER,
             notChecked("That nodes which are left over join the last group."));
 
-    private static final Task MOVES = GROUPS.extendedTo(
-            "9b",
+    public static final List<Rule> MOVES = Rule.extend(
+            GROUPS,
             NO_FALSE_MOVE,
             fails(
                     "While a shard moves, the others keep serving, even if that move is stuck. Afterwards, a node must"
@@ -61,8 +60,7 @@ final class ShardTasks {
             allows("A shard may be unavailable while it moves, and a move may fail while another is under way."),
             notChecked("Leftover data in files that do not hold values as plain text."));
 
-    private static final Task TRANSACTIONS = new Task(
-            "9c",
+    public static final List<Rule> TRANSACTIONS = List.of(
             new Rule(
                     Rule.Kind.FAILS,
                     "The history is _strictly serializable_: every transaction appears to take effect at one instant"
@@ -96,8 +94,6 @@ final class ShardTasks {
             RaftTasks.REFUSALS,
             allows("A transaction may be aborted as soon as another one uses one of its keys."),
             RaftTasks.ONE_WAY_FAILOVER);
-
-    static final List<Task> ALL = List.of(GROUPS, MOVES, TRANSACTIONS);
 
     private ShardTasks() {}
 

@@ -8,9 +8,8 @@ import static bench.task.Rule.warns;
 import java.util.List;
 
 /** The rules of stages 6a to 6c. */
-final class TransactionTasks {
-    private static final Task ONE_NODE = new Task(
-            "6a",
+public final class TransactionTasks {
+    public static final List<Rule> ONE_NODE = List.of(
             fails(
                     "*Total availability.* Every transaction gets a `txn_ok` within five seconds, even during a"
                             + " partition.",
@@ -35,11 +34,11 @@ final class TransactionTasks {
             allows("Two reads of a key in one transaction may differ.", "non-repeatable-read", "internal-nil"),
             notChecked("A dirty write that no read reveals."));
 
-    private static final Task READ_UNCOMMITTED = ONE_NODE.extendedTo(
-            "6b", warns("The nodes share their writes, and their final reads agree.", "nothing-shared", "diverged"));
+    public static final List<Rule> READ_UNCOMMITTED = Rule.extend(
+            ONE_NODE, warns("The nodes share their writes, and their final reads agree.", "nothing-shared", "diverged"));
 
-    private static final Task READ_COMMITTED = READ_UNCOMMITTED.extendedTo(
-            "6c",
+    public static final List<Rule> READ_COMMITTED = Rule.extend(
+            READ_UNCOMMITTED,
             fails(
                     "*No aborted read.* No transaction reads or builds on a value that an aborted transaction wrote.",
                     "G1a",
@@ -54,8 +53,6 @@ final class TransactionTasks {
                     "G1c",
                     "own-future",
                     "cycle-search-timeout"));
-
-    static final List<Task> ALL = List.of(ONE_NODE, READ_UNCOMMITTED, READ_COMMITTED);
 
     private TransactionTasks() {}
 }

@@ -1,5 +1,6 @@
 package workshop.exercise;
 
+import bench.check.Plan;
 import bench.check.RunLimit;
 import bench.run.Stage;
 import bench.support.Shell;
@@ -73,10 +74,13 @@ public record Exercise(
         return isAssigned() ? Optional.of(Shell.line(RunLimit.addedTo(options, limits))) : Optional.empty();
     }
 
-    /** Returns the {@code check} command that judges a file with this exercise's options and limits. */
+    /** Returns the {@code check} command that makes the runs of this exercise's grade. */
     public String checkCommand(String launcher, Path file) {
         var words = new ArrayList<>(List.of("check", file.toString(), "--strict"));
         words.addAll(RunLimit.addedTo(options, limits));
+        if (isAssigned() || !options.isEmpty()) {
+            words.add(Plan.ALL_RUNS);
+        }
         return launcher + " " + Shell.line(words);
     }
 

@@ -120,18 +120,10 @@ public final class ExerciseCheck {
 
     /** @param arguments name the node to {@code check}, and are quoted for a shell */
     static CheckRequest request(Subject subject, String arguments, List<String> options) {
-        return CheckRequest.of(subject.replayedBy(run -> replay(run, subject.target(), arguments)), options)
+        return CheckRequest.of(subject.replayedBy(run -> run.command(arguments + " --strict")), options)
                 .strict()
                 .with(CheckRequest.Mode.EXERCISE)
                 .until(StopRule.When.RUN_FAILS);
-    }
-
-    /** Without any option, {@code check} would make a stress run of stages 8 and 9 in place of the official one. */
-    private static String replay(Run run, Target target, String arguments) {
-        boolean needsOption = run.options().isEmpty()
-                && target.stage().filter(Stage::isStressed).isPresent();
-        String option = needsOption ? " --node-count " + run.trial().options().nodeCount() : "";
-        return run.command(arguments + " --strict" + option);
     }
 
     /** Returns the verdict if the seed fails again. */

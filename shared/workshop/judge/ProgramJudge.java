@@ -88,11 +88,7 @@ public final class ProgramJudge implements AutoCloseable {
 
     private void judge(Plan plan, Consumer<JudgeEvent> listener) throws IOException {
         latestResults.ifPresent(ResultsFolder::delete);
-        List<Trial> trials = plan.batches().stream()
-                .map(batch -> batch.series().trial(batch.seeds().getFirst()))
-                .distinct()
-                .toList();
-        var results = new ResultsFolder(store, trials);
+        var results = new ResultsFolder(store, plan.request().trials());
         latestResults = Optional.of(results);
         var judge = new ExerciseCheck(listener);
         Judgement judgement = judge.run(plan);

@@ -1,5 +1,8 @@
 package bench.check;
 
+import bench.check.CheckRequest.Mode;
+import java.util.concurrent.CountDownLatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,7 +72,7 @@ class ChecksTest {
         };
         assertEquals(
                 Verdict.PASS,
-                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()))
+                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()).with(Mode.OFFICIAL))
                         .verdict());
     }
 
@@ -117,7 +120,7 @@ class ChecksTest {
             return Optional.of(outcome(seed, kind));
         };
         var summary = CheckSummary.of(
-                Checks.run(Plan.of(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of())), monitor));
+                Checks.run(Plan.of(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()).with(Mode.OFFICIAL)), monitor));
         assertEquals(1, summary.seeds());
         assertEquals(verdict, summary.verdict());
         assertEquals(reason, summary.vacuous());
@@ -156,16 +159,55 @@ class ChecksTest {
         };
         var plain = CheckRequest.of(new Subject(Target.named("4"), runner), List.of());
         CheckRequest request = isStrict ? plain.strict() : plain;
-        var series = new OverlappingRuns(request);
-        var overlapping = new Plan.Batch(Phase.SMALL_RUNS, series, series.seeds(), false);
-        var plan = new Plan(
-                request, List.of(overlapping, Plan.of(request).batches().getFirst()));
 
-        var summary = CheckSummary.of(Checks.run(plan, Monitor.silent()));
+        var summary = CheckSummary.of(Checks.run(request));
 
         assertEquals(verdict, summary.verdict());
         assertEquals("lost", summary.anomalies().getFirst().type());
         assertTrue(summary.replayOptions().contains(replayed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lost, '', FAIL", "late answer, '', PASS", "lost, busy machine, PASS"})
+    void aProgramsSmallRunCountsUnlessASlowMachineCanExplainIt(String anomaly, String excuse, Verdict verdict) {
+        Runner runner = (trial, seed, _) -> {
+            Outcome outcome = outcome(seed, '.');
+            Outcome failed = outcome.with(Anomaly.fails(anomaly, 1, ""));
+            Outcome small = excuse.isEmpty() ? failed : failed.with(Anomaly.warns(excuse, 1, ""));
+            return Optional.of(trial.options().faults().isEmpty() ? outcome : small);
+        };
+
+        assertEquals(verdict, Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()).strict()).verdict());
+    }
+
+    @Test
+    void aProgramsSmallRunsGoOnBesideItsOfficialRunAndAFailureEndsIt() {
+        var runner = new Runner() {
+            @Override
+            public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
+                return Optional.of(outcome(seed, seed == 201 ? 'F' : '.'));
+            }
+
+            @Override
+            public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
+                whenUp.run();
+                if (inspectsNode) {
+                    assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                    throw new IllegalStateException("interrupted");
+                }
+                return run(trial, seed, false);
+            }
+
+            @Override
+            public int smallRunsAtOnce() {
+                return 2;
+            }
+        };
+
+        CheckResult result = Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()));
+
+        assertEquals(List.of(201L), result.runs().map(Run::seed).toList());
+        assertEquals(Verdict.FAIL, result.verdict());
     }
 
     @Test

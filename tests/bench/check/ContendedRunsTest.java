@@ -1,5 +1,7 @@
 package bench.check;
 
+import bench.run.RunKind;
+import bench.run.Proof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -132,7 +134,7 @@ class ContendedRunsTest {
         assertEquals(Verdict.PASS, result.verdict());
         Run warned = result.runs().filter(Run::isOwnRunWithWarning).findFirst().orElseThrow();
         Anomaly warning = warned.outcome().anomalies().getFirst();
-        String options = String.join(" ", warned.options()) + " --seed " + warned.seed();
+        String options = String.join(" ", warned.options().words()) + " --seed " + warned.seed();
         Check.line("check " + options, request.target().file()).passesWith(warning.text());
     }
 
@@ -143,11 +145,14 @@ class ContendedRunsTest {
 
     /** Set 0 has the seeds of a check. */
     private static Optional<Run> firstFailure(CheckRequest request, int set) {
-        var series = new ContendedRuns(request);
-        int runs = series.seeds().size();
-        List<Long> seeds =
-                series.seeds().stream().map(seed -> seed + set * runs).toList();
-        var batch = new Plan.Batch(Phase.SMALL_RUNS, series, seeds, false);
-        return Checks.run(new Plan(request, List.of(batch)), Monitor.silent()).firstFailure();
+        List<Plan.Batch> contended = Plan.of(request).batches().stream()
+                .filter(batch -> batch.series().kind().filter(RunKind::hasContention).isPresent())
+                .filter(batch -> batch.series().proof() == Proof.SAFETY)
+                .toList();
+        int runs = new Plan(request, contended).runs(Phase.SMALL_RUNS);
+        List<Plan.Batch> shifted = contended.stream()
+                .map(batch -> new Plan.Batch(batch.phase(), batch.series(), batch.seeds().stream().map(seed -> seed + set * runs).toList(), false))
+                .toList();
+        return Checks.run(new Plan(request, shifted), Monitor.silent()).firstFailure();
     }
 }

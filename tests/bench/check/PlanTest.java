@@ -1,5 +1,10 @@
 package bench.check;
 
+import score.Limit;
+import java.util.Map;
+import bench.run.Strictness;
+import bench.run.Stages;
+import org.junit.jupiter.params.provider.MethodSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,11 +28,14 @@ import sim.fault.Fault;
 
 class PlanTest {
     /** Planning runs nothing, so these runners need no node. */
-    private static Plan plan(String stage, boolean isSimulated, Mode mode, String... options) {
+    private static CheckRequest request(String stage, boolean isSimulated, String... options) {
         Runner runner = isSimulated ? new SimulatedRunner(null, null) : (_, _, _) -> Optional.empty();
         var target = new Target("Mine.java", Path.of("Mine.java"), Stage.find(stage));
-        return Plan.of(
-                CheckRequest.of(new Subject(target, runner), List.of(options)).with(mode));
+        return CheckRequest.of(new Subject(target, runner), List.of(options));
+    }
+
+    private static Plan plan(String stage, boolean isSimulated, Mode mode, String... options) {
+        return Plan.of(request(stage, isSimulated, options).with(mode));
     }
 
     private static Stream<Trial> lastTrials(Plan plan) {
@@ -37,19 +45,19 @@ class PlanTest {
 
     @ParameterizedTest
     @CsvSource({
-        "3c, true, DEFAULT, 56, 20, 0",
-        "3d, true, DEFAULT, 56, 40, 0",
-        "4, true, DEFAULT, 88, 20, 0",
-        "5b, true, DEFAULT, 60, 20, 0",
-        "5b, true, EXERCISE, 60, 5, 0",
-        "6b, true, EXERCISE, 70, 10, 0",
-        "8b, true, DEFAULT, 48, 0, 200",
-        "8b, false, DEFAULT, 0, 0, 6",
+        "3c, true, DEFAULT, 63, 20, 0",
+        "3d, true, DEFAULT, 59, 40, 0",
+        "4, true, DEFAULT, 89, 20, 0",
+        "5b, true, DEFAULT, 61, 20, 0",
+        "5b, true, EXERCISE, 61, 5, 0",
+        "6b, true, EXERCISE, 71, 10, 0",
+        "8b, true, DEFAULT, 49, 0, 200",
+        "8b, false, DEFAULT, 1, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",
         "3c, true, STRESS, 0, 0, 200",
-        "3d, true, EXERCISE, 56, 10, 0",
-        "8b, true, EXERCISE, 48, 3, 200",
-        "3c, false, EXERCISE, 1, 3, 0"
+        "3d, true, EXERCISE, 59, 10, 0",
+        "8b, true, EXERCISE, 49, 3, 200",
+        "3c, false, EXERCISE, 9, 3, 0"
     })
     void runsOfEachKind(String stage, boolean isSimulated, Mode mode, int small, int official, int stress) {
         Plan plan = plan(stage, isSimulated, mode);
@@ -60,17 +68,60 @@ class PlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3d", "4", "5b", "6b", "8b"})
-    void aVerificationMakesTheRunsOfCheckAndOfWatch(String stage) {
+    void theGradeMakesTheRunsOfCheckAndWatchMakesFewerSeeds(String stage) {
         Set<String> verified = replayOptions(plan(stage, true, Mode.VERIFICATION));
 
-        assertTrue(verified.containsAll(replayOptions(plan(stage, true, Mode.DEFAULT))));
+        assertEquals(verified, replayOptions(plan(stage, true, Mode.DEFAULT)));
         assertTrue(verified.containsAll(replayOptions(plan(stage, true, Mode.EXERCISE))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3d, true", "4, true", "6b, true", "8b, true", "3c, false", "8b, false"})
+    void askingForMoreKeepsEveryRunOfAPlainCheck(String stage, boolean isSimulated) {
+        CheckRequest plain = request(stage, isSimulated);
+        List<CheckRequest> more = List.of(
+                plain.with(new SeedChoice.First(300)),
+                plain.within(List.of(Limit.of("server_msgs_per_op", 50))),
+                request(stage, isSimulated, "--faults", "loss"),
+                request(stage, isSimulated, "--nemesis", "pause"));
+
+        for (CheckRequest request : more) {
+            assertTrue(replayOptions(Plan.of(request)).containsAll(replayOptions(Plan.of(plain))), request::toString);
+            assertEquals(Optional.empty(), Omission.note(request));
+        }
+    }
+
+    @Test
+    void askingForLessMakesOnlyTheNamedRunsAndSaysSo() {
+        CheckRequest plain = request("4", true);
+        List<Trial> official = plain.trials().stream().map(trial -> trial.with(Strictness.OFFICIAL)).toList();
+        Map<String, CheckRequest> less = Map.of(
+                "--seed", plain.with(SeedChoice.only(7)),
+                "the limit of 3 seeds", plain.with(new SeedChoice.First(3)),
+                "--official", CheckRequest.of(plain.subject(), official, List.of()),
+                "--stress", plain.with(Mode.STRESS),
+                "--nemesis", request("4", true, "--nemesis", ""),
+                "--rate", request("4", true, "--faults", "loss", "--rate", "5"));
+
+        less.forEach((cause, request) -> {
+            assertEquals(1, Plan.of(request).batches().size(), cause);
+            assertTrue(Omission.note(request).orElseThrow().endsWith("remove " + cause), cause);
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("tasks.TaskTextTest#stages")
+    void noTwoRowsOfAStageShareASeed(String stage) {
+        List<Long> seeds = Stages.find(stage).orElseThrow().kinds().stream()
+                .flatMap(kind -> Stream.concat(kind.seeds(true).stream(), kind.seeds(false).stream()).distinct())
+                .toList();
+
+        assertEquals(seeds.stream().distinct().toList(), seeds);
     }
 
     private static Set<String> replayOptions(Plan plan) {
         return plan.batches().stream()
-                .flatMap(batch ->
-                        batch.seeds().stream().map(seed -> batch.series().options(seed) + " " + seed))
+                .flatMap(batch -> batch.seeds().stream().map(seed -> batch.series().options(seed).replayCommand("check", seed)))
                 .collect(Collectors.toSet());
     }
 

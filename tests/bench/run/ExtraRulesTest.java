@@ -1,5 +1,7 @@
 package bench.run;
 
+import bench.task.Rule;
+import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -25,11 +27,11 @@ class ExtraRulesTest {
     @Test
     void theListDecidesOnTheStagesOwnAvailability() {
         Trial trial = trial("2");
-        Outcome withoutRule = run(trial, new Task("2", List.of()));
+        Outcome withPermission = run(trial, allowing("2", "unavailable"));
 
         assertEquals(Optional.of(Severity.FAILS), severity(run(trial, task("2")), "unavailable"));
-        assertEquals(Optional.empty(), severity(withoutRule, "unavailable"));
-        assertTrue(withoutRule.opinion().remarks().stream()
+        assertEquals(Optional.empty(), severity(withPermission, "unavailable"));
+        assertTrue(withPermission.opinion().remarks().stream()
                 .anyMatch(remark -> remark.startsWith("unavailable, which the task allows")));
     }
 
@@ -38,7 +40,7 @@ class ExtraRulesTest {
         Trial trial = trial("8a").with(REQUIRES_RECOVERY);
 
         assertEquals(Optional.of(Severity.FAILS), severity(run(trial, task("8a")), Refusals.OUT_OF_SERVICE));
-        assertEquals(Verdict.VACUOUS, run(trial, new Task("8a", List.of())).verdict());
+        assertEquals(Optional.of(Severity.WARNS), severity(run(trial, allowing("8a", Refusals.OUT_OF_SERVICE)), Refusals.OUT_OF_SERVICE));
     }
 
     @Test
@@ -69,7 +71,18 @@ class ExtraRulesTest {
     }
 
     private static Task task(String stage) {
-        return Task.of(stage).orElseThrow();
+        return Stages.task(stage);
+    }
+
+    /** Returns the stage's task, in which these anomalies have a permission instead of their obligations. */
+    private static Task allowing(String stage, String... anomalies) {
+        var rules = new ArrayList<Rule>();
+        for (Rule rule : task(stage).ownRules()) {
+            List<String> others = rule.anomalies().stream().filter(name -> !List.of(anomalies).contains(name)).toList();
+            rules.add(new Rule(rule.kind(), rule.sentence(), others));
+        }
+        rules.add(new Rule(Rule.Kind.ALLOWS, "Anything goes.", List.of(anomalies)));
+        return new Task(stage, rules, List.of());
     }
 
     private static Outcome run(Trial trial, Task task) {

@@ -1,0 +1,72 @@
+package bench.check;
+
+import bench.checker.Anomaly;
+import bench.run.Proof;
+import bench.run.Ruling;
+import bench.run.Simulation;
+import bench.run.Strictness;
+import bench.run.Verdict;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Chooses the runs that a result keeps: all the main runs, and of the others only what they add to those. */
+final class Selection {
+    private Selection() {}
+
+    /** A failure ends a check, so it has no use for the warnings of other runs. */
+    static List<List<Run>> of(Map<RunSeries, List<Run>> finished) {
+        var kept = new ArrayList<List<Run>>();
+        Set<String> known = new HashSet<>();
+        finished.forEach((series, runs) -> {
+            if (series.isMain()) {
+                kept.add(runs);
+                runs.forEach(run -> known.addAll(anomalyTypes(run)));
+            }
+        });
+        if (kept.stream().flatMap(List::stream).anyMatch(Run::failed)) {
+            return List.copyOf(kept);
+        }
+        List<List<Run>> others = finished.entrySet().stream()
+                .filter(entry -> !entry.getKey().isMain())
+                .map(Map.Entry::getValue)
+                .toList();
+        List<Run> failures = others.stream().flatMap(List::stream).filter(Run::failed).toList();
+        if (!failures.isEmpty()) {
+            kept.add(List.of(failures.getFirst()));
+            return List.copyOf(kept);
+        }
+        for (List<Run> runs : others) {
+            if (runs.getFirst().phase() == Phase.STRESS_RUNS && CheckResult.verdictOf(runs) == Verdict.VACUOUS) {
+                kept.add(runs);
+            } else {
+                Stream<Run> news = runs.stream().filter(run -> !known.containsAll(anomalyTypes(run)));
+                news.findFirst().ifPresent(run -> {
+                    kept.add(List.of(run.with(run.outcome().withoutRemarks())));
+                    known.addAll(anomalyTypes(run));
+                });
+            }
+        }
+        return List.copyOf(kept);
+    }
+
+    /**
+     * Reduces a series that {@linkplain RunSeries#prefersViolations prefers violations} to its failure, or else to its
+     * first warning, and applies the strictness. That run also gets the flaws that the first one found in the source.
+     */
+    static Run gravest(List<Run> runs, Strictness strictness) {
+        Run chosen = runs.stream().max(Comparator.comparing(Run::failed).thenComparing(Run::isOwnRunWithWarning)).orElseThrow();
+        Stream<Anomaly> ofSource = runs.getFirst().outcome().anomalies().stream().filter(Simulation::isOfTheSource);
+        List<Anomaly> found = Stream.concat(chosen.outcome().anomalies().stream(), ofSource).distinct().toList();
+        return new Run(chosen.phase(), false, chosen.trial().with(strictness), chosen.options(),
+                Ruling.on(chosen.outcome().withOnly(found), Proof.EVERYTHING, strictness));
+    }
+
+    private static List<String> anomalyTypes(Run run) {
+        return run.outcome().anomalies().stream().map(Anomaly::type).toList();
+    }
+}

@@ -1,0 +1,41 @@
+package bench.run;
+
+import bench.checker.Anomaly;
+import bench.checker.AnomalyTrait;
+import java.util.List;
+
+/** What a kind of run can prove. {@link Ruling} ignores its other anomalies. */
+public enum Proof {
+    EVERYTHING,
+
+    /** All but that something did not happen often enough, which a correct node can show in a few operations. */
+    SHORT_RUN,
+
+    /** That something wrong happened, as opposed to too few operations succeeding. */
+    SAFETY,
+
+    /** A violation of safety that needs several clients per node. The official run has one, so it is a warning. */
+    OVERLAP,
+
+    /** That a type of request never succeeds, unless the run also violates safety, which the later runs show better. */
+    SERVICE;
+
+    List<Anomaly> provenAmong(List<Anomaly> found) {
+        return found.stream().filter(anomaly -> proves(anomaly, found)).toList();
+    }
+
+    private boolean proves(Anomaly anomaly, List<Anomaly> found) {
+        return switch (this) {
+            case EVERYTHING -> true;
+            case SHORT_RUN -> !AnomalyTrait.NEEDS_FULL_RUN.appliesTo(anomaly.type());
+            case SAFETY -> SHORT_RUN.proves(anomaly) && !AnomalyTrait.ABOUT_PROGRESS.appliesTo(anomaly.type());
+            case OVERLAP -> SAFETY.proves(anomaly) && anomaly.severity() == Anomaly.Severity.FAILS;
+            case SERVICE -> anomaly.type().equals(OperationCounts.NEVER_OK) && found.stream().noneMatch(SAFETY::proves);
+        };
+    }
+
+    /** Whether a run that has only this anomaly proves it. */
+    public boolean proves(Anomaly anomaly) {
+        return proves(anomaly, List.of(anomaly));
+    }
+}
