@@ -54,7 +54,7 @@ class DependencyTest {
         MEASURE("tools.measure", "tools.measure.kit", "bench.support", "bench.launch", "bench.process", "node"),
         MEASURE_JUDGE("tools.measure.judge", "tools.measure.kit", "bench..", "sim..", "node"),
         DIST("tools.dist", "bench.launch", "bench.source", "bench.process", "bench.support", "node"),
-        MAELSTROM("bench.maelstrom", "bench.process", "bench.checker"),
+        MAELSTROM("bench.maelstrom", "bench.process", "bench.checker", "bench.edn", "bench.history"),
         BACKEND("bench.backend", "sim.engine", "sim.event", "sim.runtime", "bench.process", "bench.history", "node"),
         RUN(
                 "bench.run",

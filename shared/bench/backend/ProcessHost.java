@@ -173,6 +173,11 @@ final class ProcessHost implements Endpoint {
     private Runnable received(byte[] line) {
         try {
             var message = Message.parse(line, 0, line.length);
+            Optional<String> problem = EnvelopeFields.problemIn(line);
+            if (problem.isPresent()) {
+                return () -> end("sent a message with " + problem.get() + ", or Maelstrom stops listening to the node: "
+                        + shown(line));
+            }
             var envelope = new Envelope(message);
             if (Envelope.isClient(message.dest())
                     && message.body().hasNonNull("in_reply_to")
@@ -210,6 +215,9 @@ final class ProcessHost implements Endpoint {
         }
         hasSpoken = true;
         owes = false;
+        if (engine.muting().isMuted(id) && !envelope.src().equals(id)) {
+            return; // the network drops only the messages that carry this node's id
+        }
         var message = envelope.message();
         if (Envelope.isClient(envelope.dest()) && message.type().equals("error") && !isInteger(message, "code"))
             engine.incidents()
@@ -233,12 +241,7 @@ final class ProcessHost implements Endpoint {
         if (!engine.clients().wasClosed(envelope.src()))
             end("sent a message as " + envelope.src() + ", which does not exist");
         else if (!engine.clients().wasDisconnected(envelope.src()))
-            engine.incidents()
-                    .warn(new Warning(
-                            "late request",
-                            id
-                                    + " sent a message on behalf of a client that had already closed; Maelstrom would"
-                                    + " no longer accept it"));
+            engine.muting().offend(id, "late request", "sent a message on behalf of a client that had already closed");
     }
 
     private void readLog() {

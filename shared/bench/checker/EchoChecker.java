@@ -1,10 +1,14 @@
 package bench.checker;
 
 import bench.history.History;
+import bench.history.Operation;
 import java.util.Objects;
 import java.util.Set;
 
-/** Whether every echo came back, and came back as it was sent. As in Maelstrom, one that was not answered counts as wrong. */
+/**
+ * Checks that every echo came back as it was sent. Maelstrom rejects an echo that got a definite error, but overlooks
+ * one that timed out or got an indefinite error.
+ */
 public final class EchoChecker implements Checker<EchoChecker.Echo> {
     /**
      * Asks a node to give something back.
@@ -25,8 +29,9 @@ public final class EchoChecker implements Checker<EchoChecker.Echo> {
     @Override
     public Findings check(History<Echo> history) {
         var mismatch = Tally.fails("mismatch");
-        var unanswered = Tally.fails("unanswered");
         var operations = history.operations();
+        boolean hasDefiniteError = operations.stream().anyMatch(Operation::isFailed);
+        var unanswered = hasDefiniteError ? Tally.fails("unanswered") : Tally.violates("unanswered");
         for (var operation : operations) {
             var sent = operation.invocation().action().value();
             if (!operation.isOk())

@@ -9,6 +9,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,7 @@ public record Maelstrom(Path program) {
             "unique-ids");
 
     private static final int LINES_TOLD = 12;
+    private static final String MODELS = "--consistency-models";
     private static final String DISK_FULL = "No space left on device";
     private static final Pattern NO_INIT_REPLY = Pattern.compile("Expected node (\\w+) to respond to an init message");
     private static final String GET_IT = """
@@ -75,6 +77,25 @@ public record Maelstrom(Path program) {
     }
 
     /**
+     * Merges all consistency models into one option. Maelstrom keeps only the last such option, and splits its value
+     * only at commas that have a space on both sides.
+     */
+    private static List<String> withOneListOfModels(List<String> arguments) {
+        int first = arguments.indexOf(MODELS);
+        if (first < 0) {
+            return arguments;
+        }
+        var merged = new ArrayList<>(arguments);
+        var models = new LinkedHashSet<String>();
+        for (int at = first; at >= 0; at = merged.indexOf(MODELS)) {
+            Stream.of(merged.get(at + 1).split(",")).map(String::strip).forEach(models::add);
+            merged.subList(at, at + 2).clear();
+        }
+        merged.addAll(first, List.of(MODELS, String.join(" , ", models)));
+        return merged;
+    }
+
+    /**
      * Runs a test to its end.
      *
      * @param node the program under test
@@ -89,13 +110,13 @@ public record Maelstrom(Path program) {
         Files.deleteIfExists(latest); // a link, which must not lead to an older run's results
         var command = new ArrayList<>(
                 List.of(program.toString(), "test", "--bin", node.toRealPath().toString()));
-        command.addAll(withoutAnEmptyNemesis(arguments));
+        command.addAll(withOneListOfModels(withoutAnEmptyNemesis(arguments)));
         var finished = Children.run(new ProcessBuilder(command)
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile()));
         var results = latest.resolve("results.edn");
-        if (Files.exists(results)) return Results.parse(Files.readString(results));
+        if (Files.exists(results)) return read(results);
         var printed = Files.readString(output, StandardCharsets.ISO_8859_1);
         if (printed.contains(DISK_FULL)) throw new FileSystemException(folder.toString(), null, DISK_FULL);
         Matcher silentNode = NO_INIT_REPLY.matcher(printed);
@@ -110,6 +131,17 @@ public record Maelstrom(Path program) {
         throw new IOException(
                 "Maelstrom exited with code " + finished.exitCode() + " and left no results. The end of its output:\n"
                         + tail(printed) + "\nThe full output is in " + output);
+    }
+
+    private static Results read(Path file) throws IOException {
+        try {
+            return Results.parse(Files.readString(file));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(
+                    "Cannot read Maelstrom's results in " + file + ": " + e.getMessage()
+                            + ". Check that Maelstrom is version 0.2.4, and try again.",
+                    e);
+        }
     }
 
     private static String tail(String printed) {

@@ -2,7 +2,7 @@ package bench.maelstrom;
 
 import bench.checker.Quantiles;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /**
  * What Maelstrom's {@code results.edn} says in its well-known places.
@@ -25,41 +25,51 @@ public record Results(
         Quantiles stableLatencyMillis,
         Double worstLagMillis,
         List<String> failedChecks) {
-    private static final String NUMBER = "([-+.\\dEe]+)";
-    private static final String UP_TO = "[^}]*?";
-
-    /** @throws IllegalArgumentException where one of the places that every run fills is missing; says which */
+    /** @throws IllegalArgumentException if the text is not EDN, or lacks something that every run reports */
     public static Results parse(String edn) {
-        var latencies = find(edn, ":stable-latencies \\{(" + UP_TO + ")\\}");
-        var lag = find(edn, ":worst-realtime-lag \\{" + UP_TO + ":lag " + NUMBER);
-        long ops = Long.parseLong(require(edn, ":stats \\{" + UP_TO + ":count (\\d+)"));
+        EdnValue results = EdnValue.parse(edn);
+        String valid = results.at("valid?").text();
+        if (!List.of("true", "false", "unknown").contains(valid)) {
+            throw new IllegalArgumentException("it has no :valid?");
+        }
+        // A checker that crashed leaves no figures, and then the run is not valid.
+        boolean isValid = valid.equals("true");
+        long ops = (long) figure(results, isValid, "stats", "count");
+        boolean hasMessages = isValid && ops > 0;
         return new Results(
-                require(edn, ":valid\\? :?(true|false|unknown)\\s*\\}\\s*$"),
+                valid,
                 ops,
-                Double.parseDouble(require(edn, ":ok-fraction " + NUMBER)),
-                ops == 0 ? 0 : Double.parseDouble(require(edn, ":net \\{:all \\{" + UP_TO + ":msgs-per-op " + NUMBER)),
-                ops == 0 ? 0 : Double.parseDouble(require(edn, ":servers \\{" + UP_TO + ":msgs-per-op " + NUMBER)),
-                latencies == null ? null : quantiles(latencies),
-                lag == null ? null : 1e3 * Double.parseDouble(lag),
-                Reasons.in(edn));
+                figure(results, isValid, "availability", "ok-fraction"),
+                figure(results, hasMessages, "net", "all", "msgs-per-op"),
+                figure(results, hasMessages, "net", "servers", "msgs-per-op"),
+                quantiles(results.at("workload", "stable-latencies")),
+                results.at("workload", "worst-realtime-lag", "lag")
+                        .number()
+                        .map(seconds -> 1e3 * seconds)
+                        .orElse(null),
+                Reasons.in(results));
     }
 
-    private static Quantiles quantiles(String map) {
-        return new Quantiles(at(map, "0"), at(map, "0\\.5"), at(map, "0\\.95"), at(map, "0\\.99"), at(map, "1"));
+    /** Returns the number at this path, or 0 if it is absent and not required. */
+    private static double figure(EdnValue results, boolean isRequired, String... path) {
+        Optional<Double> figure = results.at(path).number();
+        if (isRequired && figure.isEmpty()) {
+            throw new IllegalArgumentException("it has no :" + String.join(" :", path));
+        }
+        return figure.orElse(0.0);
     }
 
-    private static double at(String map, String quantile) {
-        return Double.parseDouble(require(map, "(?:^|,\\s*)" + quantile + " " + NUMBER));
+    private static Quantiles quantiles(EdnValue map) {
+        if (map.children().findAny().isEmpty()) {
+            return null;
+        }
+        return new Quantiles(at(map, 0), at(map, 0.5), at(map, 0.95), at(map, 0.99), at(map, 1));
     }
 
-    private static String require(String edn, String pattern) {
-        var found = find(edn, pattern);
-        if (found == null) throw new IllegalArgumentException("Maelstrom's results have no " + pattern);
-        return found;
-    }
-
-    private static String find(String edn, String pattern) {
-        var matcher = Pattern.compile(pattern).matcher(edn);
-        return matcher.find() ? matcher.group(1) : null;
+    private static double at(EdnValue quantiles, double quantile) {
+        return quantiles
+                .atNumber(quantile)
+                .number()
+                .orElseThrow(() -> new IllegalArgumentException("its :stable-latencies have no quantile " + quantile));
     }
 }

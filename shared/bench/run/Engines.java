@@ -42,14 +42,21 @@ final class Engines {
     /** Returns an engine in real time, to which the caller adds the servers. */
     static Engine realTime(RealTimeLoop loop, Trial trial, long seed, Recorder recorder) {
         Transport transport = TimedTransport.realTime(loop, latency(trial.options()), new Randomness(seed));
-        return new Engine(config(trial, seed, true), loop, transport, recorder);
+        return withStrictness(new Engine(config(trial, seed, true), loop, transport, recorder), trial);
+    }
+
+    private static Engine withStrictness(Engine engine, Trial trial) {
+        if (trial.strictness() == Strictness.OFFICIAL) {
+            engine.muting().enable();
+        }
+        return engine;
     }
 
     private static Engine withNodes(Engine engine, Supplier<? extends Node> nodes, Trial trial) {
         DiskQuota quota = DiskQuota.ofKib(trial.options().diskQuotaKib());
         engine.createServersWith(id -> new SimulatedServer<Node>(engine, id, nodes, quota));
         engine.superviseWith(Engines::cleanUpAfter);
-        return engine;
+        return withStrictness(engine, trial);
     }
 
     private static void cleanUpAfter(Throwable thrown) {

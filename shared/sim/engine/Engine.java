@@ -61,6 +61,7 @@ public final class Engine {
     private final Clients clients;
     private final RunawayLimits limits;
     private final Incidents incidents = new Incidents();
+    private final Muting muting = new Muting(incidents);
     private final Agreements agreements = new Agreements();
     private final Hints hints = new Hints(this);
     private final Labels labels = new Labels(this);
@@ -131,6 +132,7 @@ public final class Engine {
     public void start(String node) {
         if (!server(node).isUp() && !faults.condition(node).isDown()) {
             incarnations.merge(node, 1, Integer::sum);
+            muting.forget(node);
             server(node).start();
         }
     }
@@ -220,9 +222,7 @@ public final class Engine {
             incidents.fail(src + " sent a message to " + dest + ", which does not exist");
         } else if (!clients.wasDisconnected(dest)
                 && !faults.log().wasHeldUp(src, loop.nanoTime() - CLIENT_TIMEOUT_NANOS)) {
-            incidents.warn(new Warning(
-                    "late answer",
-                    src + " replied to a client that had already closed; Maelstrom would no longer accept the reply"));
+            muting.offend(src, "late answer", "replied to a client that had already closed");
         }
     }
 
@@ -325,6 +325,10 @@ public final class Engine {
 
     public Incidents incidents() {
         return incidents;
+    }
+
+    public Muting muting() {
+        return muting;
     }
 
     public Hints hints() {

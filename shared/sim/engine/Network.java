@@ -79,6 +79,9 @@ public final class Network {
         }
         recorder.sent(envelope.id(), envelope.message());
         engine.observer().sent(envelope);
+        if (engine.muting().isMuted(envelope.src())) {
+            return;
+        }
         if (!knows(envelope.dest())) {
             engine.undeliverable(envelope);
         } else if (interceptors.isEmpty() || !offerToInterceptors(envelope)) {

@@ -49,12 +49,24 @@ class EchoCheckerTest {
     }
 
     @Test
-    void failsWhatIsNotAnsweredAsMaelstromDoes() {
+    void failsWhatIsNotAnsweredThoughMaelstromDoesNot() {
         recorder.invoke(0, new Echo("a")).info(0, new Echo("a"));
         recorder.invoke(1, new Echo("b"));
         assertEquals("unanswered", check().anomalies().getFirst().type());
         assertEquals(2, check().anomalies().getFirst().count());
         assertFalse(check().isValid());
+        assertEquals(
+                Anomaly.Severity.WARNS,
+                check().anomalies().getFirst().official().severity());
+    }
+
+    @Test
+    void aDefiniteErrorFailsInMaelstromToo() {
+        recorder.invoke(0, new Echo("a")).info(0, new Echo("a"));
+        recorder.invoke(1, new Echo("b")).fail(1, new Echo("b"));
+        assertEquals(
+                Anomaly.Severity.FAILS,
+                check().anomalies().getFirst().official().severity());
     }
 
     @Test

@@ -101,6 +101,23 @@ class MaelstromTest {
     }
 
     @Test
+    void allModelsArriveInOneListWithSpacesAroundItsCommas() throws IOException {
+        String option = "--consistency-models";
+        var arguments = List.of(option, "read-committed", "--rate", "5", option, "serializable,read-committed");
+        new Maelstrom(program).run(program, arguments, folder, folder.resolve("output"));
+        assertEquals(
+                "test --bin " + program.toRealPath() + " --consistency-models read-committed , serializable --rate 5",
+                Files.readString(folder.resolve("arguments")));
+    }
+
+    @Test
+    void truncatedResultsAreNamed() throws IOException {
+        play("mkdir -p store/latest && echo '{:stats {' > store/latest/results.edn\n");
+        var problem = assertThrows(IOException.class, this::run);
+        assertTrue(problem.getMessage().startsWith("Cannot read Maelstrom's results in "), problem.getMessage());
+    }
+
+    @Test
     void resultsOfAnOlderRunAreNotTaken() throws IOException {
         run();
         play("echo 'no such workload' >&2; exit 255\n");

@@ -41,6 +41,87 @@ class ResultsTest {
          :valid? false}
         """;
 
+    /** From a run of 5c under Maelstrom 0.2.4. */
+    private static final String VALID_KAFKA_RUN = """
+        {:perf {:latency-graph {:valid? true},
+                :rate-graph {:valid? true},
+                :valid? true},
+         :timeline {:valid? true},
+         :exceptions {:valid? true},
+         :stats {:valid? true,
+                 :count 170,
+                 :ok-count 163,
+                 :fail-count 0,
+                 :info-count 7,
+                 :by-f {:assign {:valid? true,
+                                 :count 7,
+                                 :ok-count 7,
+                                 :fail-count 0,
+                                 :info-count 0},
+                        :crash {:valid? false,
+                                :count 7,
+                                :ok-count 0,
+                                :fail-count 0,
+                                :info-count 7},
+                        :poll {:valid? true,
+                               :count 79,
+                               :ok-count 79,
+                               :fail-count 0,
+                               :info-count 0},
+                        :send {:valid? true,
+                               :count 77,
+                               :ok-count 77,
+                               :fail-count 0,
+                               :info-count 0}}},
+         :availability {:valid? true, :ok-fraction 0.9588235},
+         :net {:all {:send-count 758,
+                     :recv-count 758,
+                     :msg-count 758,
+                     :msgs-per-op 4.4588237},
+               :clients {:send-count 364, :recv-count 364, :msg-count 364},
+               :servers {:send-count 394,
+                         :recv-count 394,
+                         :msg-count 394,
+                         :msgs-per-op 2.317647},
+               :valid? true},
+         :workload {:valid? true,
+                    :worst-realtime-lag {:time 0.972244191,
+                                         :process 2,
+                                         :key "8",
+                                         :lag 0.280178626},
+                    :bad-error-types (),
+                    :error-types (),
+                    :info-txn-causes ()},
+         :valid? true}
+        """;
+
+    @Test
+    void aValidCheckMayContainAPartThatIsNot() {
+        var expected = new Results("true", 170, 0.9588235, 4.4588237, 2.317647, null, 1e3 * 0.280178626, List.of());
+        assertEquals(expected, Results.parse(VALID_KAFKA_RUN));
+        assertEquals(expected, Results.parse(VALID_KAFKA_RUN.replaceAll("\\s+", " ")));
+    }
+
+    @Test
+    void namesTheOperationThatNeverSucceeded() {
+        String edn = VALID_KAFKA_RUN
+                .replace(":stats {:valid? true", ":stats {:valid? false")
+                .replace(":poll {:valid? true", ":poll {:valid? false");
+        assertEquals(List.of("stats (no poll succeeded)"), Results.parse(edn).failedChecks());
+    }
+
+    @Test
+    void readsTheVerdictInAnyPositionAndSkipsRecordsAndStrings() {
+        var results = Results.parse("""
+            {:valid? false,
+             :exceptions {:valid? true, :example #jepsen.history.Op{:error "} :valid? false"}},
+             :net {:valid? :unknown, :error "java.io.EOFException"},
+             :workload {:lost-count 3, :never-read-count 0, :stable-latencies nil, :valid? false}}
+            """);
+        assertEquals("false", results.valid());
+        assertEquals(List.of("net (java.io.EOFException)", "workload (lost-count 3)"), results.failedChecks());
+    }
+
     @Test
     void readsWhatEveryRunHas() {
         var results = Results.parse(HEAD + BROADCAST);
@@ -105,7 +186,8 @@ class ResultsTest {
     }
 
     private static List<String> reasonsWithError(String error) {
-        String head = HEAD.replace(":latency-graph {:valid? true", ":latency-graph {:valid? :unknown, :error " + error);
+        String head = HEAD.replace(":latency-graph {:valid? true", ":latency-graph {:valid? :unknown, :error " + error)
+                .replace(":rate-graph {:valid? true}, :valid? true", ":rate-graph {:valid? true}, :valid? :unknown");
         return Results.parse(head + " :valid? :unknown}\n").failedChecks();
     }
 

@@ -104,6 +104,17 @@ class ProcessRunTest {
                 "stderr");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        "clock":{"id":1} | n0 sent a message with the field "clock" beside src, dest and body
+        "id":null        | n0 sent a message with an "id" that is not an integer
+        "id":7           | n0 sent a message to n7, which does not exist
+        """)
+    void anEnvelopeMayAddOnlyAnIntegerId(String field, String problem) throws IOException {
+        String line = "{\"src\":\"n0\",\"dest\":\"n7\",\"body\":{\"type\":\"hello\"}," + field + "}";
+        assertTells(runOne(Script.onEcho(folder, "echo '" + line + "'")), problem);
+    }
+
     @Test
     void jsonThatIsNoMessageIsShown() throws IOException {
         assertTells(
@@ -126,8 +137,8 @@ class ProcessRunTest {
     void aMessageInTheNameOfAClientThatHasGoneIsAWarning() throws IOException {
         var outcome = runOne(Script.onEcho(folder, "me=c0; send n0 '\"type\":\"hello\"'; me=n0; " + Script.ECHO));
         assertEquals(
-                List.of("n0 sent a message on behalf of a client that had already closed; Maelstrom would no longer"
-                        + " accept it"),
+                List.of("n0 sent a message on behalf of a client that had already closed; Maelstrom would stop"
+                        + " listening to the node for the rest of the run"),
                 outcome.anomalies().stream().map(Anomaly::text).toList());
         assertEquals(Verdict.PASS, outcome.verdict());
     }
