@@ -12,12 +12,13 @@ identify_script() {
   script_id=${name%.java}.${sum%% *}
 }
 
-# Sets $launch to the entry for the current sources, JDK and launcher, and $source_sums to the list of those sources.
+# Sets $launch to the entry for the current sources, options, JDK and launcher, and $source_sums to those sources.
 locate() {
-  source_sums=$(checksum_sources)
+  source_sums=${early_sums:-$(checksum_sources)}
+  early_sums=''
   sum=$({
-    printf '%s\n' "$source_sums"
-    cksum "$root/jbang" "$root"/.jbang/* "$java_home/release"
+    printf '%s\n' "$source_sums" "$environment_directives" "${JDK_JAVAC_OPTIONS:-}"
+    cksum "$root/jbang" "$root"/.jbang/* "$java_home/release" "$jbang_dir/jbang.properties" 2>/dev/null
     # When the judge compiles a node, it uses this kernel, whichever one the file names.
     [ -z "$is_node" ] || cksum "$root"/shared/node/*.java "$root"/shared/kv/*.java 2>/dev/null
   } | LC_ALL=C sort | cksum) # sorted, because not every file system lists files in a stable order
@@ -181,9 +182,11 @@ train() {
   rm -rf "$work"
 }
 
-# Replaces this process with a JBang whose javac also runs with $quick.
+# Replaces this process with a JBang whose javac also runs with $quick. The proxy's options go the same way, because
+# JBang would copy them from JBANG_JAVA_OPTIONS into the command line that the cache keeps.
 compile() {
-  export JAVA_TOOL_OPTIONS="${JAVA_TOOL_OPTIONS:-} $quick"
+  export JAVA_TOOL_OPTIONS="$(proxy_options) ${JAVA_TOOL_OPTIONS:-} $quick"
+  unset https_proxy HTTPS_PROXY http_proxy
   become_jbang "$@"
 }
 

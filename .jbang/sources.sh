@@ -4,6 +4,16 @@ newline='
 '
 byte_order_mark=$(printf '\357\273\277')
 
+# JBang adds each of these variables to every script, as a directive. The offline archive has no JBang.
+environment_directives=''
+if [ -z "$is_archive" ]; then
+  for name in JAVA JAVAAGENT CDS PREVIEW MANIFEST NOINTEGRATIONS \
+    RUNTIME_OPTIONS JAVA_OPTIONS COMPILE_OPTIONS JAVAC_OPTIONS; do
+    eval "value=\${JBANG_$name+\$newline//$name \$JBANG_$name}"
+    environment_directives=$environment_directives$value
+  done
+fi
+
 # Sets $source to the absolute path of Java file $1, $directives to its JBang directives, and $is_node if the file
 # lists the node library among its sources, or imports it without listing anything.
 read_script() {
@@ -13,7 +23,7 @@ read_script() {
   esac
   source=$(cd -P "${source%/*}/" 2>/dev/null && printf '%s' "${PWD%/}")/${source##*/}
   directives=$newline$(LC_ALL=C sed -n -e "1s/^$byte_order_mark//" -e '/^\/\/[A-Z]/!d' \
-    -e 's|[[:blank:]]//[[:blank:]].*||' -e 's/[[:blank:]][[:blank:]]*/ /' -e p "$source" 2>/dev/null)
+    -e 's|[[:blank:]]//[[:blank:]].*||' -e 's/[[:blank:]][[:blank:]]*/ /' -e p "$source" 2>/dev/null)$environment_directives
   case $directives in
     *'${part.'*) is_node='' ;; # see parts.sh
     *"$newline//SOURCES "*shared/node/*) is_node=yes ;;
@@ -50,6 +60,17 @@ is_cacheable() {
   esac
 }
 
+# Succeeds if checksums cover every input of $source. Leaves them in $early_sums, so that `locate` need not repeat them.
+has_known_inputs() {
+  early_sums=$(checksum_sources)
+  case $early_sums in
+    *"$newline$unknown_input"*) early_sums=''; return 1 ;;
+  esac
+}
+
+# What checksum_sources prints for an input that can change while all files stay the same.
+unknown_input='0 0 unknown input'
+
 # Prints the checksum and path of $source and of every local file that it reaches through //SOURCES, //FILES and
 # //DEPS. The search is breadth first, so it starts a few processes per level instead of per file.
 checksum_sources() (
@@ -82,6 +103,9 @@ follow_directive() {
     esac
     pattern=${pattern#*=} # //FILES target=source
     case $pattern in
+      *'${'* | *:*-SNAPSHOT* | *:LATEST* | *:RELEASE* | *:[[\(]* | *:*+)
+        echo "$unknown_input"
+        continue ;;
       *:*) continue ;; # a URL or Maven coordinates
       /*) base='' ;;
       *) base=$PWD/ ;;
@@ -112,23 +136,56 @@ split_words() {
   esac
 }
 
-# Adds to $files the matches of glob pattern $2 in folder $1. Ignores hidden files, such as an editor's swap files.
+# Adds to $files at least the files that JBang finds for $2 in folder $1, hidden ones included. $2 is a file, a folder
+# or a Java glob. The patterns in a node's usual header need no process.
 add_matches() {
   case $2 in
-    *'**'*)
-      start=$1${2%%'**'*}
-      case $2 in *'**/'*) depth=2 ;; *) depth=1 ;; esac # for JBang, **/ stands for at least one folder
-      files=$files$newline$(find -L "${start%/*}/" -mindepth "$depth" -type f -name "${2##*/}" ! -name '.*')
-      return ;;
+    *[*?]*)
+      start=${2%%[*?]*}
+      start=${start%"${start##*/}"}
+      glob=${2#"$start"} ;;
+    *)
+      if [ ! -d "$1$2" ]; then
+        files=$files$newline$1$2
+        return
+      fi
+      start=$2/ glob='**' ;;
   esac
+  case $glob in
+    *[{\\]*) add_found "$1$start" '**' ;; # Only Java knows this syntax.
+    *'**'* | */*) add_found "$1$start" "$glob" ;;
+    '*.'* | [![*?]*) add_listed "$1$start" "$glob" ;;
+    *) add_found "$1$start" "$glob" ;;
+  esac
+}
+
+# Adds the files directly in folder $1 whose names match $2. A shell's * skips hidden files, and Java's does not.
+add_listed() {
   set +f
-  for path in "$1"$2; do
-    if [ -d "$path" ]; then
-      path=$(find -L "$path" -type f ! -name '.*')
-    fi
-    files=$files$newline$path
-  done
+  case $2 in
+    '*'*) set -- "$1"$2 "$1".$2 ;;
+    *) set -- "$1"$2 ;;
+  esac
   set -f
+  for path; do
+    case ${path##*/} in
+      ._*) ;; # see remove_sidecars
+      *) [ ! -f "$path" ] || files=$files$newline$path ;;
+    esac
+  done
+}
+
+# Adds the files below folder $1 whose paths end in $2. Each slash in $2 stands for a level, and ** for any number more.
+add_found() {
+  depth=1 rest=$2
+  while [ "$rest" != "${rest#*/}" ]; do
+    depth=$((depth + 1)) rest=${rest#*/}
+  done
+  case $2 in
+    *'**'*) limit='' ;;
+    *) limit=-maxdepth$newline$depth ;;
+  esac
+  files=$files$newline$(find -L "$1" -mindepth "$depth" $limit -type f -path "*/$2" ! -name '._*')
 }
 
 # On a USB drive or in a tar file, macOS keeps the Finder's data about Node.java in ._Node.java, which JBang's

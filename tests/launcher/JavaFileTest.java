@@ -83,6 +83,12 @@ class JavaFileTest extends WithClone {
         //SOURCES ../lib/*.java               | ../lib/Part.java
         //SOURCES lib/**/*.java               | lib/a/b/Part.java
         //SOURCES **.java                     | lib/a/Part.java
+        //SOURCES */**.java                   | lib/a/Part.java
+        //SOURCES l**.java                    | lib/a/Part.java
+        //SOURCES */Part.java                 | .lib/Part.java
+        //SOURCES "lib/*.{java,jsh}"          | lib/Part.java
+        //FILES *.env                         | .test.env
+        //FILES settings                      | settings/.env
         //FILES config.txt=settings/test.txt  | settings/test.txt
         //FILES settings                      | settings/a/test.txt
         //DEPS group:artifact:1 lib/Lib.java  | lib/Lib.java
@@ -97,6 +103,34 @@ class JavaFileTest extends WithClone {
         assertEquals(1, compilationsAfterBuilding(node));
         clone.write(outside + source, "after");
         assertEquals(2, compilationsAfterBuilding(node));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JBANG_JAVA_OPTIONS", "JBANG_COMPILE_OPTIONS"})
+    void aBuildServesOnlyTheOptionsThatItWasMadeWith(String variable) throws Exception {
+        assertEquals(1, compilationsAfterBuilding("challenges/5c.java"));
+        clone.set(variable, "-Dgreeting=first");
+        assertEquals(2, compilationsAfterBuilding("challenges/5c.java"));
+        assertEquals(2, compilationsAfterBuilding("challenges/5c.java"));
+        clone.set(variable, "-Dgreeting=second");
+        assertEquals(3, compilationsAfterBuilding("challenges/5c.java"));
+    }
+
+    @Test
+    void aBuildUsesTheProxyButDoesNotKeepIt() throws Exception {
+        clone.set("https_proxy", "http://proxy.example:3128");
+        clone.set("DURING_BUILD", "echo \"${JBANG_JAVA_OPTIONS:-none} $JAVA_TOOL_OPTIONS\" >\"$HOME/options\"");
+        compilationsAfterBuilding("challenges/5c.java");
+        var options = Files.readString(clone.home.resolve("options"));
+        assertTrue(options.startsWith("none ") && options.contains("proxyHost=proxy.example"), options);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"//DEPS a:b:1-SNAPSHOT", "//DEPS a:b:[1,2)", "//SOURCES ${lib}/*.java"})
+    void anInputThatCanChangeUnseenGoesToJBangEvenFromAHelper(String directive) throws Exception {
+        clone.write("mine/Mine.java", "//SOURCES Helper.java");
+        clone.write("mine/Helper.java", directive);
+        assertTrue(clone.jbang("run", "mine/Mine.java").out().startsWith("JBang was asked\n"));
     }
 
     @Test
