@@ -9,6 +9,7 @@
 
 // idea: One key in seq-kv; gossip the largest value
 // source: github.com/denpeshkov/gossip-glomers, and others
+// sweep: PERIOD is GOSSIP_INTERVAL
 // passes: 4
 // survives: partition, one-way, link, loss, reordering, spike, slow, pause, clock
 // run: 4 --faults crash --time-limit 2 --nemesis-interval 0.5

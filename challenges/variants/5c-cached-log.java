@@ -8,6 +8,7 @@
 
 // idea: The cached log: immutable entries in lin-kv
 // source: madhavshekhar.com/posts/glomers, challenge 5c, names the offset cache, batches and prefetch
+// sweep: STEPS selects 5c-slots 5c-commit-hints 5c-cached-messages 5c-batched-reads 5c-cached-log
 // passes: 5c
 // survives: partition, one-way, link, loss, duplication, reordering, service-timeout, spike, slow, pause, crash, clock
 

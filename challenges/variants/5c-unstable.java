@@ -7,6 +7,7 @@
 
 // idea: Lamport offsets without a watermark
 // source: a first attempt at 5c.java
+// sweep: PERIOD is SYNC_INTERVAL
 // run: 5c --time-limit 5
 // caught for: int-poll-skip
 // seeds: 3

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * // passes: 4                         a run without failure and warning, written as an {@link Exhibit}'s; there may be several
  * // survives: partition, loss         faults under which, one at a time, the stage's runs pass as well
  * // run: 4                            a run that shows what is wrong, and what that is, as an {@link Exhibit} tells it
+ * // sweep: PERIOD is INTERVAL         another name under which {@code score --sweep} finds a constant
+ * // sweep: STEPS selects A B C     a name whose values 0, 1 and 2 select these variants, of which this is one
  * </pre>
  *
  * <p>To add a variant, put it in {@code challenges/variants} as {@code STAGE-IDEA.java}. It needs no registration. In
@@ -30,6 +32,7 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>{@code ./jbang score STAGE --keep} adds it to the stage's scores.
  *   <li>{@code ./jbang test variants} makes the runs in its header, and runs it under each fault that it survives.
+ *   <li>{@code WRITE_API=1 ./jbang test CompatibilityTest} lists its class and its constants as released.
  *   <li>To show it in the chapter, add it to a ladder or to the {@code :compare:} line there, and run
  *       {@code ./jbang book --measure STAGE}.
  * </ol>

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Copies a node's sources with one {@link Constant} changed. {@code score --sweep} and the chapters' knobs measure such
@@ -27,10 +28,14 @@ public final class TunedNode {
 
     private final Map<Path, String> sources = new LinkedHashMap<>();
     private final Map<String, Constant> constants = new LinkedHashMap<>();
+    private final SweepHeader header;
 
     /** Reads a node's file, and those that it names in {@code //SOURCES}. */
     public TunedNode(Path file) throws IOException {
-        read(file.toAbsolutePath().normalize());
+        Path own = file.toAbsolutePath().normalize();
+        read(own);
+        header = SweepHeader.of(own, sources.get(own));
+        header.selectors(own).forEach(selector -> constants.put(selector.name(), selector));
     }
 
     private void read(Path file) throws IOException {
@@ -52,8 +57,22 @@ public final class TunedNode {
         return List.copyOf(constants.values());
     }
 
+    /** Finds a constant by its own name, or by another that the node's header gives it. */
     public Optional<Constant> constant(String name) {
-        return Optional.ofNullable(constants.get(name));
+        return Optional.ofNullable(constants.get(name))
+                .or(() -> Optional.ofNullable(header.aliases().get(name)).map(constants::get));
+    }
+
+    /** Returns every name that {@link #constant} finds. */
+    public List<String> names() {
+        return Stream.concat(constants.keySet().stream(), header.aliases().keySet().stream())
+                .filter(name -> constant(name).isPresent())
+                .toList();
+    }
+
+    /** Returns the files that this constant selects from, or none if it is a value in the code. */
+    List<Path> choices(Constant constant) {
+        return header.choices().getOrDefault(constant.name(), List.of());
     }
 
     /** Returns all of the node's code except this constant's value and the paths of its files. */
@@ -69,9 +88,12 @@ public final class TunedNode {
      * Writes a copy of the node. Each source gets a numbered folder, because two may have the same name.
      *
      * @param fileName the name for the copy of the node's own file
-     * @return that copy
+     * @return that copy, or the file that the value selects
      */
     public Path write(Path folder, String fileName, Constant constant, BigDecimal value) throws IOException {
+        if (!choices(constant).isEmpty()) {
+            return choices(constant).get(value.intValueExact());
+        }
         var copies = new LinkedHashMap<Path, String>();
         for (Path file : sources.keySet()) {
             copies.put(file, copies.size() + "/" + (copies.isEmpty() ? fileName : file.getFileName()));

@@ -3,6 +3,7 @@ package api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class CompatibilityTest {
     }
 
     @Test
-    void namesSurvive() throws IOException, ReflectiveOperationException {
+    void namesSurvive() throws IOException, SourceProblem, ReflectiveOperationException {
         assertMatches(NAMES, PublicNames.all());
     }
 

@@ -1,12 +1,17 @@
 package api;
 
+import bench.source.ScriptHeader;
+import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.workload.Options;
 import bench.workload.Workloads;
 import broker.kafka.ServedRequests;
 import cli.Check;
 import gallery.Exhibit;
+import gallery.Variant;
+import java.io.IOException;
 import java.lang.reflect.Field;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +20,7 @@ import node.Json;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import score.TunedNode;
 import site.Book;
 import testnode.TestNode;
 import tools.install.Install;
@@ -43,11 +49,12 @@ final class PublicNames {
 
     private PublicNames() {}
 
-    static ApiList all() throws ReflectiveOperationException {
+    static ApiList all() throws IOException, SourceProblem, ReflectiveOperationException {
         var names = new PublicNames();
         names.addCommandLines();
         names.addExitCodes();
         names.addAnomalies();
+        names.addVariants();
         for (Map.Entry<String, String> document : DOCUMENTS.entrySet()) {
             JavaType type = Json.MAPPER.constructType(Class.forName(document.getValue()));
             names.addKeys("JSON keys of " + document.getKey(), "", type);
@@ -88,6 +95,18 @@ final class PublicNames {
             list.add("anomalies", Workloads.named(workload).checker(options).anomalies());
         }
         list.add("anomalies", AnomalyCatalog.read(Path.of("")).names());
+    }
+
+    private void addVariants() throws IOException, SourceProblem {
+        for (Variant variant : Variant.all(Path.of(""))) {
+            String heading = "variant " + variant.toString().replace(".java", "");
+            for (String name : new ScriptHeader(Files.readString(variant.file())).words("MAIN")) {
+                list.add(heading, List.of("class " + name));
+            }
+            for (String name : new TunedNode(variant.file()).names()) {
+                list.add(heading, List.of("sweep " + name));
+            }
+        }
     }
 
     private void addKeys(String heading, String prefix, JavaType type) {
