@@ -1,7 +1,7 @@
 package puzzles;
 
-import bench.run.Stages;
 import bench.run.Stage;
+import bench.run.Stages;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;

@@ -1,9 +1,8 @@
 package cli;
 
-import bench.check.Plan;
-import bench.run.Strictness;
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
+import bench.check.Plan;
 import bench.check.RunLimit;
 import bench.check.SearchCheck;
 import bench.check.SeedChoice;
@@ -15,6 +14,7 @@ import bench.report.Table;
 import bench.run.Arguments;
 import bench.run.Simulation;
 import bench.run.Stage;
+import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
@@ -178,7 +178,8 @@ final class CheckCommand extends Verb {
             throw new UserError(
                     "--limit applies to the official run. Remove it, or --stress, --search and --schedule.");
         }
-        boolean choosesRuns = stress || searching.simulatorOption().isPresent() || strictness.level() == Strictness.OFFICIAL;
+        boolean choosesRuns =
+                stress || searching.simulatorOption().isPresent() || strictness.level() == Strictness.OFFICIAL;
         if (allRuns && (choosesRuns || files.wantsHistory() || !(choice instanceof SeedChoice.Default))) {
             throw new UserError("--all-runs chooses the runs and their seeds. Remove it, or --seed, --seeds,"
                     + " --test-count, --history, --official, --stress and --search.");

@@ -1,11 +1,11 @@
 package cli;
 
-import bench.check.Omission;
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
 import bench.check.Checks;
 import bench.check.Explanations;
 import bench.check.Monitor;
+import bench.check.Omission;
 import bench.check.Plan;
 import bench.check.Run;
 import bench.check.SearchCheck;

@@ -1,6 +1,5 @@
 package cli;
 
-import java.util.Objects;
 import bench.check.ProcessRunner;
 import bench.check.Program;
 import bench.check.SideBySide;
@@ -18,6 +17,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
@@ -62,7 +62,8 @@ final class ProcessOptions {
             paramLabel = "N",
             description =
                     "With processes: how many seeds run at the same time. Default: up to 4, as far as the cores allow;"
-                            + " 1 with a --log option. With either, the small runs come first instead of running beside the others.")
+                            + " 1 with a --log option. With either, the small runs come first instead of running beside"
+                            + " the others.")
     private Integer jobs;
 
     @Mixin
@@ -199,7 +200,8 @@ final class ProcessOptions {
         boolean isAutomatic = jobs == null && !logs.isAnySet();
         int seedsAtOnce = isAutomatic ? SideBySide.runs(trials, cores) : Objects.requireNonNullElse(jobs, 1);
         int smallRunsAtOnce = isAutomatic ? SideBySide.smallRuns(trials, cores) : 0;
-        var runner = new ProcessRunner(command, hazards, store::folder, seed -> logs.printer(out, seed), seedsAtOnce, smallRunsAtOnce);
+        var runner = new ProcessRunner(
+                command, hazards, store::folder, seed -> logs.printer(out, seed), seedsAtOnce, smallRunsAtOnce);
         return new Subject(target, runner);
     }
 

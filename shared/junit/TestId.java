@@ -1,6 +1,5 @@
 package junit;
 
-import bench.check.Phase;
 import bench.check.Run;
 import bench.support.Shell;
 import java.lang.StackWalker.StackFrame;

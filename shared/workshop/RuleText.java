@@ -1,8 +1,7 @@
 package workshop;
 
-import bench.run.Stages;
 import bench.run.Stage;
-import bench.steps.StepRule;
+import bench.run.Stages;
 import bench.support.Shell;
 import bench.support.WordWrap;
 import bench.task.Rule;
@@ -31,7 +30,8 @@ public final class RuleText {
         if (stage.equals(FIRST_STAGE)) {
             rules.addAll(Task.COMMON_RULES);
         }
-        String text = Stages.find(stage).orElseThrow().networkNote() + Rule.listOf(rules).replace(":\n\n", ":\n");
+        String text = Stages.find(stage).orElseThrow().networkNote()
+                + Rule.listOf(rules).replace(":\n\n", ":\n");
         text += "\nThe chapter's task defines the terms, and says what each reply promises and in which runs.\n";
         if (!stage.equals(FIRST_STAGE)) {
             text += "The rules of every stage apply too. Exercise " + FIRST_STAGE + " lists them.\n";

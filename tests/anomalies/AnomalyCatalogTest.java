@@ -1,6 +1,5 @@
 package anomalies;
 
-import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.AnomalyTrait;
 import bench.run.Stage;
-import bench.task.Task;
+import bench.run.Stages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

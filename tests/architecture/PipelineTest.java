@@ -32,7 +32,8 @@ class PipelineTest {
         assertEquals(Set.of("bench.check.Checks"), usersOf("bench.check.\\w*Runner.run\\("));
         assertEquals(Set.of("bench.check.Checks", "bench.search.Search"), usersOf("bench.run.Seeds."));
         assertEquals(
-                Set.of("bench.check.Plan"), usersOf("bench.run.DefaultSeeds.|bench.check.(StressRuns|RunSeries).<init>"));
+                Set.of("bench.check.Plan"),
+                usersOf("bench.run.DefaultSeeds.|bench.check.(StressRuns|RunSeries).<init>"));
     }
 
     @Test

@@ -1,9 +1,5 @@
 package tasks;
 
-import bench.run.Ruling;
-import bench.run.Proof;
-import bench.run.Strictness;
-import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.check.CheckRequest;
@@ -15,12 +11,15 @@ import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.checker.txn.ConsistencyModels;
 import bench.run.Limits;
+import bench.run.Proof;
+import bench.run.Ruling;
 import bench.run.Stage;
+import bench.run.Stages;
+import bench.run.Strictness;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.task.Rule;
-import bench.task.Task;
 import bench.task.TaskWorkload;
 import cli.Check;
 import java.io.IOException;
@@ -66,7 +65,10 @@ class RuleListTest {
                 boolean hasOneKindOfRun = batch.phase() == Phase.SMALL_RUNS;
                 for (long seed : hasOneKindOfRun ? Matrix.named(batch.seeds(), ".") : batch.seeds()) {
                     Trial trial = batch.series().trial(seed);
-                    assertEquals(Optional.of(Stages.task(stage)), TaskWorkload.taskOf(trial.workload()), batch.phase() + " " + seed);
+                    assertEquals(
+                            Optional.of(Stages.task(stage)),
+                            TaskWorkload.taskOf(trial.workload()),
+                            batch.phase() + " " + seed);
                 }
             }
         }
@@ -91,8 +93,7 @@ class RuleListTest {
             reported.remove("diverged"); // It has only one final read.
         }
 
-        reported.removeIf(
-                anomaly -> Stages.task(stage).ruleFor(anomaly).isPresent());
+        reported.removeIf(anomaly -> Stages.task(stage).ruleFor(anomaly).isPresent());
 
         assertEquals(Set.of(), reported);
     }
@@ -132,7 +133,8 @@ class RuleListTest {
     }
 
     private static List<Anomaly> ruled(String stage, Anomaly found) {
-        return Ruling.of(List.of(found), Optional.of(Stages.task(stage)), Proof.EVERYTHING, Strictness.DEFAULT).anomalies();
+        return Ruling.of(List.of(found), Optional.of(Stages.task(stage)), Proof.EVERYTHING, Strictness.DEFAULT)
+                .anomalies();
     }
 
     @Test

@@ -2,7 +2,6 @@ package tasks;
 
 import bench.run.Stages;
 import bench.task.Rule;
-import bench.task.Task;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

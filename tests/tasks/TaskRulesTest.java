@@ -1,6 +1,5 @@
 package tasks;
 
-import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
@@ -11,12 +10,12 @@ import bench.check.Plan;
 import bench.check.Subject;
 import bench.check.Target;
 import bench.run.Stage;
+import bench.run.Stages;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.steps.StepRule;
 import bench.support.ExitCodes;
-import bench.task.Task;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;

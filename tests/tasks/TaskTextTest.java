@@ -1,11 +1,11 @@
 package tasks;
 
-import bench.run.Stages;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.check.Target;
 import bench.run.Stage;
+import bench.run.Stages;
 import bench.steps.StepRule;
 import bench.task.Rule;
 import bench.task.Task;
@@ -30,7 +30,10 @@ class TaskTextTest {
     void theChapterListsItsRules(String stage) throws IOException {
         String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
         Task task = Stages.task(stage);
-        assertRegion(stage, "rules in shared/bench/task", Stages.find(stage).orElseThrow().networkNote() + Rule.listOf(task.ownRules()) + link);
+        assertRegion(
+                stage,
+                "rules in shared/bench/task",
+                Stages.find(stage).orElseThrow().networkNote() + Rule.listOf(task.ownRules()) + link);
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
 package workshop;
 
-import bench.run.Stages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,10 +7,10 @@ import static testing.Texts.assertContains;
 import static workshop.Workspaces.CATALOG;
 import static workshop.Workspaces.exercise;
 
+import bench.run.Stages;
 import bench.steps.StepRule;
 import bench.support.ExitCodes;
 import bench.task.Rule;
-import bench.task.Task;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;

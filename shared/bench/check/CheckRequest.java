@@ -1,7 +1,7 @@
 package bench.check;
 
-import bench.run.RunOptions;
 import bench.run.ProcessFaults;
+import bench.run.RunOptions;
 import bench.run.Strictness;
 import bench.run.Trial;
 import java.util.List;
@@ -65,7 +65,15 @@ public record CheckRequest(
     /** Returns a request that makes exactly these runs, each once, even if some fail. */
     public static CheckRequest exactly(Subject subject, List<Trial> trials, SeedChoice seeds) {
         return new CheckRequest(
-                subject, trials, RunOptions.NONE, Mode.OFFICIAL, seeds, StopRule.When.NODE_FAILS, false, false, List.of());
+                subject,
+                trials,
+                RunOptions.NONE,
+                Mode.OFFICIAL,
+                seeds,
+                StopRule.When.NODE_FAILS,
+                false,
+                false,
+                List.of());
     }
 
     /** Treats warnings as failures. */
@@ -101,7 +109,9 @@ public record CheckRequest(
 
     /** Returns the request of a plain check, at the same strictness and with no limits. */
     CheckRequest withoutOptions() {
-        List<Trial> plain = target().trials(List.of()).stream().map(trial -> trial.with(strictness())).toList();
+        List<Trial> plain = target().trials(List.of()).stream()
+                .map(trial -> trial.with(strictness()))
+                .toList();
         return new CheckRequest(subject, plain, RunOptions.NONE, mode, seeds, stop, false, keepsHistories, List.of());
     }
 

@@ -1,25 +1,23 @@
 package bench.check;
 
-import java.util.Collections;
-import bench.run.Proof;
-import bench.run.Ruling;
-import bench.run.RunOptions;
-import bench.run.Strictness;
-import bench.run.ProcessNotes;
 import bench.check.Plan.Batch;
 import bench.check.StopRule.When;
 import bench.checker.Anomaly;
 import bench.run.OutOfMemory;
 import bench.run.Outcome;
+import bench.run.ProcessNotes;
+import bench.run.Proof;
+import bench.run.Ruling;
+import bench.run.RunOptions;
 import bench.run.Seeds;
+import bench.run.Strictness;
 import bench.run.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -86,7 +84,11 @@ public final class Checks {
     }
 
     private void runPhases(Predicate<Phase> isIncluded, Runnable whenUp) {
-        for (Phase phase : plan.batches().stream().map(Batch::phase).distinct().filter(isIncluded).toList()) {
+        for (Phase phase : plan.batches().stream()
+                .map(Batch::phase)
+                .distinct()
+                .filter(isIncluded)
+                .toList()) {
             if (!isOver()) {
                 runPhase(phase, whenUp);
             }
@@ -127,8 +129,13 @@ public final class Checks {
         if (runs.isEmpty()) {
             return runs;
         }
-        List<Run> chosen = batch.series().prefersViolations() ? List.of(Selection.gravest(runs, request.strictness())) : runs;
-        finished.merge(batch.series(), chosen, (earlier, later) -> Stream.concat(earlier.stream(), later.stream()).toList());
+        List<Run> chosen =
+                batch.series().prefersViolations() ? List.of(Selection.gravest(runs, request.strictness())) : runs;
+        finished.merge(
+                batch.series(),
+                chosen,
+                (earlier, later) ->
+                        Stream.concat(earlier.stream(), later.stream()).toList());
         return chosen;
     }
 
@@ -142,13 +149,17 @@ public final class Checks {
     private Optional<Run> runConfirmed(Batch batch, long seed, Runnable whenUp) {
         RunSeries series = batch.series();
         Optional<Run> run = make(batch, series.trial(seed), series.options(seed), seed, whenUp)
-                .map(made -> ruled(made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
+                .map(made -> ruled(
+                        made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
         if (run.isEmpty() || run.get().outcome().anomalies().isEmpty()) {
             return run;
         }
         return switch (series.proof()) {
             case OVERLAP -> withoutOverlap(batch, run.get()).or(() -> run);
-            case SERVICE -> run.map(found -> failsOfficially(batch) ? found : found.with(found.outcome().withOnly(List.of())));
+            case SERVICE ->
+                run.map(found -> failsOfficially(batch)
+                        ? found
+                        : found.with(found.outcome().withOnly(List.of())));
             default -> run;
         };
     }
@@ -163,14 +174,18 @@ public final class Checks {
 
     /** The task allows a slow start, and refusing most requests. So only a run of full length can condemn a node. */
     private boolean failsOfficially(Batch batch) {
-        return make(batch, request.trial(RunOptions.NONE), RunOptions.NONE, 1, () -> {}).filter(Run::failed).isPresent();
+        return make(batch, request.trial(RunOptions.NONE), RunOptions.NONE, 1, () -> {})
+                .filter(Run::failed)
+                .isPresent();
     }
 
     private Optional<Run> make(Batch batch, Trial trial, RunOptions options, long seed, Runnable whenUp) {
         boolean inspectsNode = batch.inspectsNode() && seed == batch.seeds().getFirst();
         boolean hasLimits = batch.series().isMain() && trial == request.trials().getFirst();
-        boolean needsIdleMachine = SideBySide.hasLatencyLimit(trial) || (hasLimits && !request.limits().isEmpty());
-        Optional<Outcome> made = request.subject().runner().run(trial, seed, inspectsNode, needsIdleMachine ? () -> {} : whenUp);
+        boolean needsIdleMachine = SideBySide.hasLatencyLimit(trial)
+                || (hasLimits && !request.limits().isEmpty());
+        Optional<Outcome> made =
+                request.subject().runner().run(trial, seed, inspectsNode, needsIdleMachine ? () -> {} : whenUp);
         if (made.isEmpty()) {
             monitor.stop();
             return Optional.empty();
@@ -191,7 +206,9 @@ public final class Checks {
         if (run.isMain() || run.phase() == Phase.STRESS_RUNS) {
             return run;
         }
-        Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS ? run.outcome() : ProcessNotes.withoutSlowness(run.outcome());
+        Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS
+                ? run.outcome()
+                : ProcessNotes.withoutSlowness(run.outcome());
         return run.with(Ruling.on(outcome, proof, strictness).withoutRemarks());
     }
 
@@ -200,7 +217,9 @@ public final class Checks {
         if (run.failed()) {
             lowestFailingSeed.accumulateAndGet(run.seed(), Math::min);
         }
-        boolean mayBeExplained = run.seed() == lowestFailingSeed.get() || run.isOwnRunWithWarning() || batch.series().prefersViolations();
+        boolean mayBeExplained = run.seed() == lowestFailingSeed.get()
+                || run.isOwnRunWithWarning()
+                || batch.series().prefersViolations();
         boolean mayBeReported =
                 batch.inspectsNode() && run.seed() == batch.seeds().getFirst();
         boolean keeps = request.keepsHistories() || mayBeExplained || (mayBeReported && !request.isSimulated());

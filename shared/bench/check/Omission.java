@@ -51,7 +51,8 @@ public final class Omission {
         if (causes.isEmpty() || Stages.find(stage.get().id()).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of("left out: the small runs and the rest of a plain check. To get them, remove " + String.join(", ", causes));
+        return Optional.of("left out: the small runs and the rest of a plain check. To get them, remove "
+                + String.join(", ", causes));
     }
 
     private static Optional<String> withoutStage(CheckRequest request) {

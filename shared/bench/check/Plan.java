@@ -1,21 +1,21 @@
 package bench.check;
 
 import bench.check.CheckRequest.Mode;
+import bench.run.DefaultSeeds;
 import bench.run.Proof;
 import bench.run.RunKind;
 import bench.run.RunOptions;
+import bench.run.Stage;
 import bench.run.StageDefinition;
 import bench.run.Stages;
-import java.util.Optional;
-import java.util.function.LongFunction;
-import bench.run.DefaultSeeds;
-import bench.run.Stage;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * The runs of a check, in order: its main runs, and all other rows of its stage unless it has an {@link Omission}. The
@@ -49,7 +49,10 @@ public record Plan(CheckRequest request, List<Batch> batches) {
     public static Plan of(CheckRequest request) {
         var batches = new ArrayList<>(isStressMain(request) ? stress(request, true) : official(request, true));
         if (request.mode() != Mode.OFFICIAL && Omission.causes(request).isEmpty()) {
-            request.target().stage().flatMap(stage -> Stages.find(stage.id())).ifPresent(stage -> batches.addAll(others(request, stage)));
+            request.target()
+                    .stage()
+                    .flatMap(stage -> Stages.find(stage.id()))
+                    .ifPresent(stage -> batches.addAll(others(request, stage)));
         }
         batches.sort(Comparator.comparing(Batch::phase));
         return new Plan(request, List.copyOf(batches));
@@ -113,15 +116,21 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         LongFunction<RunOptions> options = seed -> kind.shape().options(seed, request.options(), official);
         boolean isLenient = kind.prefersViolations() || kind.proof() == Proof.OVERLAP || kind.proof() == Proof.SERVICE;
         Strictness strictness = isLenient ? Strictness.DEFAULT : request.strictness();
-        var series = new RunSeries(seed -> request.trial(options.apply(seed)).with(strictness), options, Optional.of(kind), false);
+        var series = new RunSeries(
+                seed -> request.trial(options.apply(seed)).with(strictness), options, Optional.of(kind), false);
         Phase phase = kind.size() == RunKind.Size.EXTRA ? Phase.EXTRA_RUNS : Phase.SMALL_RUNS;
-        return new Batch(phase, series, kind.seeds(request.isSimulated()), request.inspectsNode() && kind.prefersViolations());
+        return new Batch(
+                phase, series, kind.seeds(request.isSimulated()), request.inspectsNode() && kind.prefersViolations());
     }
 
     private static List<Batch> official(CheckRequest request, boolean isMain) {
         // Without any option, check would replay a seed of stages 8 and 9 as a stress run.
-        RunOptions options = isStressed(request) && request.options().isEmpty() && request.mode() != Mode.OFFICIAL && request.strictness() != Strictness.OFFICIAL
-                ? RunOptions.parse("--node-count " + request.trials().getFirst().options().nodeCount())
+        RunOptions options = isStressed(request)
+                        && request.options().isEmpty()
+                        && request.mode() != Mode.OFFICIAL
+                        && request.strictness() != Strictness.OFFICIAL
+                ? RunOptions.parse(
+                        "--node-count " + request.trials().getFirst().options().nodeCount())
                 : request.options();
         List<RunSeries> allSeries = request.trials().stream()
                 .map(trial -> new RunSeries(_ -> trial, _ -> options, Optional.empty(), isMain))
@@ -132,7 +141,8 @@ public record Plan(CheckRequest request, List<Batch> batches) {
             boolean isFirst = batches.isEmpty();
             Phase phase = isFirst || !request.mode().isWorkshop() ? Phase.OFFICIAL_RUNS : Phase.MORE_SEEDS;
             for (RunSeries series : allSeries) {
-                batches.add(new Batch(isMain ? phase : Phase.EXTRA_RUNS, series, turn, isMain && isFirst && request.inspectsNode()));
+                batches.add(new Batch(
+                        isMain ? phase : Phase.EXTRA_RUNS, series, turn, isMain && isFirst && request.inspectsNode()));
             }
         }
         return batches;
@@ -154,7 +164,11 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         var runs = new StressRuns(request);
         RunOptions options = request.options().with(StressRuns.OPTION);
         var series = new RunSeries(runs::trial, _ -> options, Optional.empty(), isMain);
-        return List.of(new Batch(Phase.STRESS_RUNS, series, seeds(request, isMain, runs.count(), List.of()), isMain && request.inspectsNode()));
+        return List.of(new Batch(
+                Phase.STRESS_RUNS,
+                series,
+                seeds(request, isMain, runs.count(), List.of()),
+                isMain && request.inspectsNode()));
     }
 
     /** Returns how many seeds the main runs get unless the request says otherwise. */
@@ -165,7 +179,8 @@ public record Plan(CheckRequest request, List<Batch> batches) {
     /** In real time, the default is as many seeds as fit side by side, because they cost no extra time. */
     private static int officialSeeds(CheckRequest request) {
         if (!request.isSimulated()) {
-            return Math.max(request.subject().runner().parallelism(), request.mode().isWorkshop() ? MEASURED_SEEDS : 1);
+            return Math.max(
+                    request.subject().runner().parallelism(), request.mode().isWorkshop() ? MEASURED_SEEDS : 1);
         }
         boolean isQuick = request.mode() == Mode.EXERCISE;
         if (isStressed(request) && (isQuick || isPlain(request))) {
@@ -188,7 +203,8 @@ public record Plan(CheckRequest request, List<Batch> batches) {
 
     /** The workshop measures the official runs, and an option or a limit is about those too. */
     private static boolean isStressMain(CheckRequest request) {
-        return request.mode() == Mode.STRESS || (request.mode() == Mode.DEFAULT && isStressed(request) && isPlain(request));
+        return request.mode() == Mode.STRESS
+                || (request.mode() == Mode.DEFAULT && isStressed(request) && isPlain(request));
     }
 
     private static boolean isPlain(CheckRequest request) {

@@ -35,7 +35,13 @@ public record ProcessRunner(
     public static ProcessRunner of(
             List<String> command, List<String> hazards, Supplier<Optional<ResultsFolder>> folder, List<Trial> trials) {
         int cores = Runtime.getRuntime().availableProcessors();
-        return new ProcessRunner(command, hazards, folder, _ -> WireListener.NONE, SideBySide.runs(trials, cores), SideBySide.smallRuns(trials, cores));
+        return new ProcessRunner(
+                command,
+                hazards,
+                folder,
+                _ -> WireListener.NONE,
+                SideBySide.runs(trials, cores),
+                SideBySide.smallRuns(trials, cores));
     }
 
     /** Returns a runner for measurements. It makes one run at a time, and records no trace. */

@@ -1,17 +1,15 @@
 package bench.check;
 
-import bench.run.RunOptions;
 import bench.run.Failure;
 import bench.run.Outcome;
+import bench.run.RunOptions;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.support.Repository;
-import bench.support.Shell;
 import bench.task.TaskWorkload;
 import bench.workload.AdministeredWorkload;
 import bench.workload.MachineWorkload;
 import bench.workload.Workload;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -31,9 +29,7 @@ public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, 
 
     /** The official runs may not show such a warning, so it needs its own replay command. */
     public boolean isOwnRunWithWarning() {
-        return !isMain
-                && !failed()
-                && !outcome.anomalies().isEmpty();
+        return !isMain && !failed() && !outcome.anomalies().isEmpty();
     }
 
     /** A state machine's violation is harder to decide than a correct run, so no other seed can vouch for this one. */
@@ -56,7 +52,12 @@ public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, 
         return limits.stream()
                 .flatMap(limit -> limit.check(outcome).stream())
                 .findFirst()
-                .map(missed -> new Run(phase, isMain, trial, options.followedBy(RunLimit.addedTo(List.of(), limits)), outcome.with(missed)))
+                .map(missed -> new Run(
+                        phase,
+                        isMain,
+                        trial,
+                        options.followedBy(RunLimit.addedTo(List.of(), limits)),
+                        outcome.with(missed)))
                 .orElse(this);
     }
 

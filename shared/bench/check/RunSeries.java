@@ -14,7 +14,8 @@ import java.util.function.LongFunction;
  * @param kind is empty for official and stress runs
  * @param isMain whether the result counts and measures all of its runs. Of another series, it keeps only a new finding.
  */
-public record RunSeries(LongFunction<Trial> trials, LongFunction<RunOptions> options, Optional<RunKind> kind, boolean isMain) {
+public record RunSeries(
+        LongFunction<Trial> trials, LongFunction<RunOptions> options, Optional<RunKind> kind, boolean isMain) {
     public Trial trial(long seed) {
         return trials.apply(seed);
     }

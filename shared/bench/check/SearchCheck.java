@@ -1,15 +1,14 @@
 package bench.check;
 
-import bench.run.RunOptions;
 import bench.checker.Anomaly;
 import bench.run.Failure;
+import bench.run.RunOptions;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.search.Limit;
 import bench.search.Search;
 import bench.source.Nodes;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,8 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
                 .seeds()
                 .getFirst();
         // An official run checks determinism, because two runs as small as a search's often agree by luck.
-        CheckRequest oneRun = CheckRequest.of(request.subject(), List.of(trial), request.options().words())
+        CheckRequest oneRun = CheckRequest.of(
+                        request.subject(), List.of(trial), request.options().words())
                 .with(CheckRequest.Mode.OFFICIAL)
                 .with(SeedChoice.only(firstSeed));
         Monitor withoutProgress = Monitor.silent();

@@ -35,7 +35,8 @@ final class Selection {
                 .filter(entry -> !entry.getKey().isMain())
                 .map(Map.Entry::getValue)
                 .toList();
-        List<Run> failures = others.stream().flatMap(List::stream).filter(Run::failed).toList();
+        List<Run> failures =
+                others.stream().flatMap(List::stream).filter(Run::failed).toList();
         if (!failures.isEmpty()) {
             kept.add(List.of(failures.getFirst()));
             return List.copyOf(kept);
@@ -59,10 +60,19 @@ final class Selection {
      * first warning, and applies the strictness. That run also gets the flaws that the first one found in the source.
      */
     static Run gravest(List<Run> runs, Strictness strictness) {
-        Run chosen = runs.stream().max(Comparator.comparing(Run::failed).thenComparing(Run::isOwnRunWithWarning)).orElseThrow();
-        Stream<Anomaly> ofSource = runs.getFirst().outcome().anomalies().stream().filter(Simulation::isOfTheSource);
-        List<Anomaly> found = Stream.concat(chosen.outcome().anomalies().stream(), ofSource).distinct().toList();
-        return new Run(chosen.phase(), false, chosen.trial().with(strictness), chosen.options(),
+        Run chosen = runs.stream()
+                .max(Comparator.comparing(Run::failed).thenComparing(Run::isOwnRunWithWarning))
+                .orElseThrow();
+        Stream<Anomaly> ofSource =
+                runs.getFirst().outcome().anomalies().stream().filter(Simulation::isOfTheSource);
+        List<Anomaly> found = Stream.concat(chosen.outcome().anomalies().stream(), ofSource)
+                .distinct()
+                .toList();
+        return new Run(
+                chosen.phase(),
+                false,
+                chosen.trial().with(strictness),
+                chosen.options(),
                 Ruling.on(chosen.outcome().withOnly(found), Proof.EVERYTHING, strictness));
     }
 

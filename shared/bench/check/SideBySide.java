@@ -35,7 +35,12 @@ public final class SideBySide {
 
     /** Returns how many small runs fit beside those. Each has a second or so of load, and then waits. */
     public static int smallRuns(List<Trial> trials, int cores) {
-        return Math.clamp((long) SMALL_RUN_NODES_PER_CORE * cores / trials.getFirst().options().nodeCount(), 1, MAX_SMALL_RUNS);
+        return Math.clamp(
+                (long) SMALL_RUN_NODES_PER_CORE
+                        * cores
+                        / trials.getFirst().options().nodeCount(),
+                1,
+                MAX_SMALL_RUNS);
     }
 
     static boolean hasLatencyLimit(Trial trial) {

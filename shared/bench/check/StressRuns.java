@@ -1,8 +1,8 @@
 package bench.check;
 
-import bench.run.RunOptions;
 import bench.run.Limits;
 import bench.run.ProcessFaults;
+import bench.run.RunOptions;
 import bench.run.Stage;
 import bench.run.StageRuns;
 import bench.run.Stress;
@@ -12,7 +12,6 @@ import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,14 @@
 package bench.check;
 
-import bench.run.Stages;
-import bench.run.StageDefinition;
 import bench.run.Arguments;
 import bench.run.Stage;
+import bench.run.StageDefinition;
+import bench.run.Stages;
 import bench.run.Trial;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.Spelling;
 import bench.support.UserError;
-import bench.task.Task;
 import bench.task.TaskWorkload;
 import bench.workload.Options;
 import java.nio.file.Files;
@@ -179,7 +178,8 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         boolean hasSameGuarantees = asked.workload().equals(official.getFirst().workload())
                 && asked.consistencyModels().equals(official.getFirst().consistencyModels())
                 && Objects.equals(asked.availability(), official.getFirst().availability());
-        return Stages.find(stage.id()).map(StageDefinition::task)
+        return Stages.find(stage.id())
+                .map(StageDefinition::task)
                 .filter(_ -> hasSameGuarantees)
                 .map(task -> trial.with(new TaskWorkload<>(trial.workload(), task, !official.contains(asked))))
                 .orElse(trial);

@@ -1,11 +1,11 @@
 package bench.report;
 
-import bench.checker.Anomaly;
 import static java.util.stream.Collectors.joining;
 
 import bench.check.CheckResult;
 import bench.check.Monitor;
 import bench.check.Run;
+import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
@@ -123,7 +123,9 @@ public final class Table {
                 check.runs()
                         .filter(run -> run.seed() == anomaly.seed() && (anomaly.fails() || run.isOwnRunWithWarning()))
                         .filter(run -> run.failed() == anomaly.fails())
-                        .filter(run -> run.outcome().anomalies().stream().map(Anomaly::type).anyMatch(anomaly.type()::equals))
+                        .filter(run -> run.outcome().anomalies().stream()
+                                .map(Anomaly::type)
+                                .anyMatch(anomaly.type()::equals))
                         .findFirst()
                         .filter(run -> explained.orElse(null) != run)
                         .ifPresent(run -> out.println("        replay: " + check.replay(run)));

@@ -1,6 +1,5 @@
 package bench.run;
 
-import bench.task.Rule;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.checker.Checker;
@@ -10,6 +9,7 @@ import bench.checker.Tally;
 import bench.history.History;
 import bench.history.Op;
 import bench.run.Judge.Opinion;
+import bench.task.Rule;
 import bench.task.Task;
 import bench.task.TaskWorkload;
 import bench.workload.JepsenModel;
@@ -153,12 +153,16 @@ public final class Opinions {
 
     /** A test may require recovery of a stage that only warns about it. */
     private Task withRecovery(Task posed) {
-        boolean isAdded = trial.stress().filter(Stress::requiresRecovery).isPresent() && !posed.forbids(Failover.NO_FAILOVER);
+        boolean isAdded =
+                trial.stress().filter(Stress::requiresRecovery).isPresent() && !posed.forbids(Failover.NO_FAILOVER);
         if (!isAdded) {
             return posed;
         }
         var rules = new ArrayList<>(posed.ownRules());
-        rules.add(new Rule(Rule.Kind.FAILS, "Every node serves after the faults.", List.of(Liveness.UNRESPONSIVE, Refusals.OUT_OF_SERVICE)));
+        rules.add(new Rule(
+                Rule.Kind.FAILS,
+                "Every node serves after the faults.",
+                List.of(Liveness.UNRESPONSIVE, Refusals.OUT_OF_SERVICE)));
         return new Task(posed.stage(), rules, posed.stepRules());
     }
 

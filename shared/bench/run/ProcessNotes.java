@@ -1,11 +1,11 @@
 package bench.run;
 
-import java.util.Set;
 import bench.checker.Anomaly;
 import bench.history.Op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import node.RpcError;
 
@@ -13,7 +13,14 @@ import node.RpcError;
 public final class ProcessNotes {
     private static final String SILENT_NODES = "silent nodes";
 
-    private static final Set<String> DEPEND_ON_SPEED = Set.of(SILENT_NODES, "late answer", "late request", "unavailable", "unanswered", Liveness.UNRESPONSIVE, Refusals.OUT_OF_SERVICE);
+    private static final Set<String> DEPEND_ON_SPEED = Set.of(
+            SILENT_NODES,
+            "late answer",
+            "late request",
+            "unavailable",
+            "unanswered",
+            Liveness.UNRESPONSIVE,
+            Refusals.OUT_OF_SERVICE);
 
     /** Two mistakes look alike from outside, and are so common that they are named. */
     private static final String NO_REPLY_AT_ALL =
@@ -42,7 +49,8 @@ public final class ProcessNotes {
     /** Returns a small run without the anomalies that a slow machine can cause. The official runs judge those. */
     public static Outcome withoutSlowness(Outcome outcome) {
         boolean isDoubtful = outcome.stats().invocations() == 0
-                || outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Outcome.BUSY_MACHINE));
+                || outcome.anomalies().stream()
+                        .anyMatch(anomaly -> anomaly.type().equals(Outcome.BUSY_MACHINE));
         return outcome.withOnly(outcome.anomalies().stream()
                 .filter(anomaly -> !isDoubtful && !DEPEND_ON_SPEED.contains(anomaly.type()))
                 .toList());

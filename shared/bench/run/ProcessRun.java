@@ -167,7 +167,8 @@ public final class ProcessRun<A> {
         long lateMillis = latestNanos / 1_000_000;
         boolean isTooSlow =
                 outcome.anomalies().stream().anyMatch(anomaly -> anomaly.type().equals(Limits.TOO_SLOW));
-        boolean wasStalled = lateMillis >= STALLED_MILLIS && !outcome.anomalies().isEmpty();
+        boolean wasStalled =
+                lateMillis >= STALLED_MILLIS && !outcome.anomalies().isEmpty();
         return wasStalled || (isTooSlow && lateMillis >= LATE_MILLIS)
                 ? outcome.with(Anomaly.warns(
                         Outcome.BUSY_MACHINE,

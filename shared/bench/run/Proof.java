@@ -30,7 +30,9 @@ public enum Proof {
             case SHORT_RUN -> !AnomalyTrait.NEEDS_FULL_RUN.appliesTo(anomaly.type());
             case SAFETY -> SHORT_RUN.proves(anomaly) && !AnomalyTrait.ABOUT_PROGRESS.appliesTo(anomaly.type());
             case OVERLAP -> SAFETY.proves(anomaly) && anomaly.severity() == Anomaly.Severity.FAILS;
-            case SERVICE -> anomaly.type().equals(OperationCounts.NEVER_OK) && found.stream().noneMatch(SAFETY::proves);
+            case SERVICE ->
+                anomaly.type().equals(OperationCounts.NEVER_OK)
+                        && found.stream().noneMatch(SAFETY::proves);
         };
     }
 

@@ -14,8 +14,9 @@ import java.util.Optional;
  * @param remarks one for each anomaly that the task does not forbid
  */
 public record Ruling(List<Anomaly> anomalies, List<String> remarks) {
-    private static final String WHY_OVERLAP_WARNS = "\nRequests overlapped at one node. The official run gives each node one client,"
-            + " so a plain check only warns about this.";
+    private static final String WHY_OVERLAP_WARNS =
+            "\nRequests overlapped at one node. The official run gives each node one client,"
+                    + " so a plain check only warns about this.";
 
     /**
      * Only a permission excuses a proven violation, so an anomaly that a task has no rule for cannot pass unnoticed.
@@ -27,7 +28,8 @@ public record Ruling(List<Anomaly> anomalies, List<String> remarks) {
         var counted = new ArrayList<Anomaly>();
         var remarks = new ArrayList<String>();
         for (Anomaly anomaly : proof.provenAmong(found)) {
-            Optional<Rule.Kind> rule = task.flatMap(rules -> rules.ruleFor(anomaly.type())).map(Rule::kind);
+            Optional<Rule.Kind> rule =
+                    task.flatMap(rules -> rules.ruleFor(anomaly.type())).map(Rule::kind);
             if (rule.equals(Optional.of(Rule.Kind.ALLOWS))) {
                 remarks.add(anomaly.type() + ", which the task allows: " + anomaly.text());
             } else if (task.isPresent() && rule.isEmpty() && anomaly.severity() == Severity.WARNS) {
@@ -43,7 +45,8 @@ public record Ruling(List<Anomaly> anomalies, List<String> remarks) {
 
     /** Returns a finished run with only the anomalies that it proves, at this strictness. */
     public static Outcome on(Outcome outcome, Proof proof, Strictness strictness) {
-        return outcome.withOnly(of(outcome.anomalies(), Optional.empty(), proof, strictness).anomalies());
+        return outcome.withOnly(
+                of(outcome.anomalies(), Optional.empty(), proof, strictness).anomalies());
     }
 
     private static Anomaly asWarning(Anomaly found, String reason) {

@@ -38,7 +38,9 @@ public record RunKind(Size size, long firstSeed, int simulated, int inRealTime, 
     }
 
     public List<Long> seeds(boolean isSimulated) {
-        return LongStream.range(firstSeed, firstSeed + (isSimulated ? simulated : inRealTime)).boxed().toList();
+        return LongStream.range(firstSeed, firstSeed + (isSimulated ? simulated : inRealTime))
+                .boxed()
+                .toList();
     }
 
     /** Whether a warning lets its further seeds run even under {@code --strict}, since a violation teaches more. */

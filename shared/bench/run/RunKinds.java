@@ -25,30 +25,43 @@ final class RunKinds {
     /** A program gets one short run in place of the many small ones, which take too long in real time. */
     static final List<RunKind> OF_EVERY_STAGE = List.of(
             new RunKind(Size.SMALL, 99, 0, 1, Proof.SHORT_RUN, new Fixed("--time-limit 2")),
-            new RunKind(Size.SMALL_AND_TUNED, 100, 1, 0, Proof.SERVICE, new Fixed("--rate 20 --time-limit 2 --nemesis=")),
+            new RunKind(
+                    Size.SMALL_AND_TUNED, 100, 1, 0, Proof.SERVICE, new Fixed("--rate 20 --time-limit 2 --nemesis=")),
             new RunKind(Size.SMALL, 1, SMALL, 0, Proof.SAFETY, new SmallRuns()));
 
     /** Requests come faster than a node gets a reply from a service, and each seed has 20 more of them. */
     static final List<RunKind> OVERLAPPING = List.of(new RunKind(
-            Size.SMALL, SMALL + 1, 8, 2, Proof.OVERLAP,
-            (seed, given, _) -> given.with("--concurrency 4n --rate 1000 --time-limit " + (seed - SMALL) * 20.0 / 1000)));
+            Size.SMALL,
+            SMALL + 1,
+            8,
+            2,
+            Proof.OVERLAP,
+            (seed, given, _) ->
+                    given.with("--concurrency 4n --rate 1000 --time-limit " + (seed - SMALL) * 20.0 / 1000)));
 
     /** Values arrive while a batch or its acknowledgement is under way, and no later value repairs the damage. */
-    static final List<RunKind> BROADCAST_RACES = races(FIRST_RACE, Proof.SAFETY,
+    static final List<RunKind> BROADCAST_RACES = races(
+            FIRST_RACE,
+            Proof.SAFETY,
             new Race(3, 3, CONTENTION + "--rate 100 --time-limit 2 --nemesis-interval 0.3"),
             new Race(3, 3, "--latency 100 --latency-dist uniform --rate 100 --time-limit 2 --nemesis-interval 0.3"));
 
     /** Few runs of 25 processes fit beside the official one. */
-    static final List<RunKind> LARGE_BROADCAST_RACES = races(FIRST_RACE, Proof.SAFETY,
+    static final List<RunKind> LARGE_BROADCAST_RACES = races(
+            FIRST_RACE,
+            Proof.SAFETY,
             new Race(2, 1, CONTENTION + "--time-limit 2 --nemesis-interval 0.3 --nemesis=partition"));
 
     /** The next add repairs most damage to a counter, so a run's last burst matters most, and the runs are short. */
     static final List<RunKind> COUNTER_RACES = counterRaces(FIRST_RACE, Proof.SAFETY, "");
 
-    static final List<RunKind> OVERLAPPING_COUNTER_RACES = counterRaces(after(COUNTER_RACES), Proof.OVERLAP, FOUR_CLIENTS);
+    static final List<RunKind> OVERLAPPING_COUNTER_RACES =
+            counterRaces(after(COUNTER_RACES), Proof.OVERLAP, FOUR_CLIENTS);
 
     /** Races on short logs, then long logs, and then hundreds of logs. */
-    static final List<RunKind> LOG_RACES = races(FIRST_RACE, Proof.SAFETY,
+    static final List<RunKind> LOG_RACES = races(
+            FIRST_RACE,
+            Proof.SAFETY,
             new Race(2, 2, CONTENTION + "--concurrency 4n --rate 300 --time-limit 2 --max-writes-per-key 60"),
             new Race(6, 6, CONTENTION + "--concurrency 3n --rate 100 --time-limit 9 --max-writes-per-key 4"),
             new Race(2, 2, CONTENTION + "--rate 50 --time-limit 10 --max-writes-per-key 220"),
@@ -56,9 +69,16 @@ final class RunKinds {
             new Race(1, 1, CONTENTION + "--rate 200 --time-limit 7 --max-writes-per-key 1"));
 
     /** In the tiny runs, logical clocks tie. In the slow ones, one batch of a node overtakes another. */
-    static final List<RunKind> TRANSACTION_RACES = races(FIRST_RACE, Proof.SAFETY,
+    static final List<RunKind> TRANSACTION_RACES = races(
+            FIRST_RACE,
+            Proof.SAFETY,
             new Race(12, 8, CONTENTION + "--rate 50 --time-limit 0.1 --key-count 1 --nemesis="),
-            new Race(6, 4, CONTENTION + "--concurrency 4n --rate 300 --time-limit 1 --key-count 2 --max-writes-per-key 4 --nemesis="),
+            new Race(
+                    6,
+                    4,
+                    CONTENTION
+                            + "--concurrency 4n --rate 300 --time-limit 1 --key-count 2 --max-writes-per-key 4"
+                            + " --nemesis="),
             new Race(4, 3, CONTENTION + "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
 
     /** Runs that make common what the official runs make once by chance or never. */
@@ -73,11 +93,14 @@ final class RunKinds {
     static List<RunKind> longAndIdle(String longRun) {
         return List.of(
                 new RunKind(Size.EXTRA, 101, 1, 0, Proof.EVERYTHING, new Fixed(longRun)),
-                new RunKind(Size.EXTRA, 102, 2, 0, Proof.SHORT_RUN, new Fixed("--rate 0.5 --time-limit 20 --nemesis=")));
+                new RunKind(
+                        Size.EXTRA, 102, 2, 0, Proof.SHORT_RUN, new Fixed("--rate 0.5 --time-limit 20 --nemesis=")));
     }
 
     private static List<RunKind> counterRaces(long firstSeed, Proof proof, String clients) {
-        return races(firstSeed, proof,
+        return races(
+                firstSeed,
+                proof,
                 new Race(12, 10, CONTENTION + "--rate 50 --time-limit 0.2 --nemesis=" + clients),
                 new Race(4, 2, CONTENTION + "--rate 50 --time-limit 3 --nemesis-interval 0.5" + clients));
     }
@@ -86,7 +109,8 @@ final class RunKinds {
         var rows = new ArrayList<RunKind>();
         for (Race race : races) {
             long seed = rows.isEmpty() ? firstSeed : after(rows);
-            rows.add(new RunKind(Size.SMALL_AND_TUNED, seed, race.simulated(), race.inRealTime(), proof, new Fixed(race.options())));
+            rows.add(new RunKind(
+                    Size.SMALL_AND_TUNED, seed, race.simulated(), race.inRealTime(), proof, new Fixed(race.options())));
         }
         return List.copyOf(rows);
     }

@@ -51,12 +51,18 @@ public record RunOptions(List<Option> options) {
     }
 
     public Optional<String> value(String name) {
-        return options.stream().filter(option -> option.name().equals(name)).map(Option::value).findFirst();
+        return options.stream()
+                .filter(option -> option.name().equals(name))
+                .map(Option::value)
+                .findFirst();
     }
 
     /** Returns the names of the options that change the run in another way than by adding faults. */
     public List<String> reshaping() {
-        return options.stream().filter(option -> !option.addsFaults()).map(Option::name).toList();
+        return options.stream()
+                .filter(option -> !option.addsFaults())
+                .map(Option::name)
+                .toList();
     }
 
     /** Returns these options with those of the line, each in the place of any that has its name. */
@@ -83,6 +89,7 @@ public record RunOptions(List<Option> options) {
 
     /** @param check the command up to its options, quoted for a shell */
     public String replayCommand(String check, long seed) {
-        return check + " " + Shell.line(followedBy(List.of("--seed", Long.toString(seed))).words());
+        return check + " "
+                + Shell.line(followedBy(List.of("--seed", Long.toString(seed))).words());
     }
 }

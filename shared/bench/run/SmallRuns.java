@@ -1,15 +1,10 @@
 package bench.run;
 
-import bench.checker.Anomaly;
 import bench.workload.Options;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import sim.fault.Chance;
 import sim.runtime.Randomness;
 
@@ -49,7 +44,8 @@ record SmallRuns() implements RunKind.Shape {
         double rate = base.rate() * Chance.logUniform(1 / RATE_FACTOR, RATE_FACTOR, random);
         double seconds = Math.min(operations / rate, officialSeconds);
 
-        RunOptions options = given.with("--rate " + rounded(rate) + " --time-limit " + rounded(Math.max(MIN_SECONDS, seconds)));
+        RunOptions options =
+                given.with("--rate " + rounded(rate) + " --time-limit " + rounded(Math.max(MIN_SECONDS, seconds)));
         if (base.partition()) {
             double interval = seconds * Chance.logUniform(MIN_PARTITION_LENGTH, 1, random);
             options = options.with("--nemesis-interval " + rounded(Math.max(MIN_SECONDS, interval)));

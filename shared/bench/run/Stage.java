@@ -1,6 +1,5 @@
 package bench.run;
 
-import bench.task.Task;
 import bench.task.TaskWorkload;
 import bench.workload.Workload;
 import java.util.EnumSet;
@@ -52,7 +51,8 @@ public record Stage(
     static final List<StageDefinition> DEFINITIONS = Stages.declare();
 
     /** Every simulated stage, in the order of the course. */
-    public static final List<Stage> ALL = DEFINITIONS.stream().map(StageDefinition::stage).toList();
+    public static final List<Stage> ALL =
+            DEFINITIONS.stream().map(StageDefinition::stage).toList();
 
     /** The stages that a plain {@code check} runs. */
     public static final List<Stage> DEFAULT =
@@ -122,8 +122,7 @@ public record Stage(
     private static Workload<?> posed(String id, boolean audits) {
         Stage stage = find(id).orElseThrow(() ->
                 new IllegalArgumentException("there is no simulated stage \"" + id + "\"; name one such as 3c"));
-        return new TaskWorkload<>(
-                stage.runs.getFirst().with(List.of()).workload(), Stages.task(id), audits);
+        return new TaskWorkload<>(stage.runs.getFirst().with(List.of()).workload(), Stages.task(id), audits);
     }
 
     /** Returns the lettered stages of a number, such as 8a to 8e for 8. */

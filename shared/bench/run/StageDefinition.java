@@ -29,12 +29,14 @@ public record StageDefinition(Stage stage, Task task, List<RunKind> kinds) {
     }
 
     StageDefinition withRuns(List<RunKind> added) {
-        return new StageDefinition(stage, task, Stream.concat(kinds.stream(), added.stream()).toList());
+        return new StageDefinition(
+                stage, task, Stream.concat(kinds.stream(), added.stream()).toList());
     }
 
     /** Judges each step by the rules that the chapters of these stages introduce. */
     StageDefinition withStepRulesOf(String... stages) {
-        return new StageDefinition(stage, new Task(stage.id(), task.ownRules(), StepRule.introducedBy(List.of(stages))), kinds);
+        return new StageDefinition(
+                stage, new Task(stage.id(), task.ownRules(), StepRule.introducedBy(List.of(stages))), kinds);
     }
 
     /** Returns a paragraph to go before the task's rules, on what the network may do in any run. It may be empty. */
@@ -44,7 +46,8 @@ public record StageDefinition(Stage stage, Task task, List<RunKind> kinds) {
             note.append("Even without faults, a message can overtake an earlier one between the same two nodes.\n");
         }
         if (kinds.stream().anyMatch(RunKind::hasContention)) {
-            note.append("Requests can come in bursts, and a message between nodes, or to or from a store, can be up to ")
+            note.append("Requests can come in bursts, and a message between nodes, or to or from a store, can be"
+                            + " up to ")
                     .append(Fault.MAX_CONTENTION_DELAY.toMillis())
                     .append(" ms late.\n");
         }

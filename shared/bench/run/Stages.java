@@ -65,95 +65,163 @@ public final class Stages {
     /** Returns the stages in the order of the course. */
     static List<StageDefinition> declare() {
         return List.of(
-            stage("1", "Echo", IntroductoryTasks.ECHO, "-w echo --node-count 1 --time-limit 10")
-                    .excusedBy(Excuse.ALWAYS_REPLIES)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(longAndIdle("--time-limit 600")),
-            stage("2", "Unique IDs", IntroductoryTasks.UNIQUE_IDS, "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total" + PARTITIONS)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(longAndIdle("--time-limit 105")),
-            stage("3a", "Broadcast: one node", BroadcastTasks.ONE_NODE, "-w broadcast --node-count 1 --time-limit 20 --rate 10")
-                    .excusedBy(Excuse.SINGLE_NODE)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(longAndIdle("--time-limit 120")),
-            stage("3b", "Broadcast: many nodes", BroadcastTasks.MANY_NODES, "-w broadcast --node-count 5 --time-limit 20 --rate 10")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(BROADCAST_RACES)
-                    .withRuns(longAndIdle("--time-limit 120")),
-            stage("3c", "Broadcast: partitions", BroadcastTasks.PARTITIONS, "-w broadcast --node-count 5 --time-limit 20 --rate 10" + PARTITIONS)
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(BROADCAST_RACES)
-                    .withRuns(longAndIdle("--time-limit 120 --nemesis-interval 40")),
-            stage("3d", "Broadcast: fast, few messages", BroadcastTasks.FAST, broadcastWithin(new Limits(30d, 400d, 600d)))
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(LARGE_BROADCAST_RACES)
-                    .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition")),
-            stage("3e", "Broadcast: fewer messages", BroadcastTasks.FRUGAL, broadcastWithin(new Limits(20d, 1000d, 2000d)))
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(LARGE_BROADCAST_RACES)
-                    .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition")),
-            stage("4", "Grow-only counter", CounterTasks.COUNTER, "-w g-counter --node-count 3 --time-limit 20 --rate 100" + PARTITIONS)
-                    .excusedBy(Excuse.COLD_CACHE)
-                    .withRuns(COUNTER_RACES)
-                    .withRuns(OVERLAPPING)
-                    .withRuns(OVERLAPPING_COUNTER_RACES)
-                    .withRuns(longAndIdle("--time-limit 80")),
-            stage("5a", "Log: one node", LogTasks.LOG, "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
-                    .excusedBy(Excuse.SINGLE_NODE)
-                    .withRuns(LOG_RACES)
-                    .withRuns(longAndIdle(LONG_LOG)),
-            stage("5b", "Log: many nodes", LogTasks.LOG, "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
-                    .excusedBy(Excuse.SINGLE_OWNER)
-                    .withRuns(LOG_RACES)
-                    .withRuns(longAndIdle(LONG_LOG)),
-            stage("5c", "Log: few messages", LogTasks.LOG, "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                    .withRuns(LOG_RACES)
-                    .withRuns(longAndIdle(LONG_LOG)),
-            stage("6a", "Transactions: one node", TransactionTasks.ONE_NODE, TXN + " --node-count 1 --consistency-models read-uncommitted")
-                    .excusedBy(Excuse.SINGLE_NODE)
-                    .withRuns(TRANSACTION_RACES)
-                    .withRuns(longAndIdle(LONG_TXN)),
-            stage("6b", "Transactions: read uncommitted", TransactionTasks.READ_UNCOMMITTED, TXN + " --node-count 2 --consistency-models read-uncommitted", TXN + " --node-count 2 --consistency-models read-uncommitted" + PARTITIONS)
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                    .withRuns(TRANSACTION_RACES)
-                    .withRuns(longAndIdle(LONG_TXN + " --nemesis=partition")),
-            stage("6c", "Transactions: read committed", TransactionTasks.READ_COMMITTED, TXN + " --node-count 2 --consistency-models read-committed" + PARTITIONS)
-                    .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                    .withRuns(TRANSACTION_RACES)
-                    .withRuns(longAndIdle(LONG_TXN)),
-            stage("8a", "Raft: leader election", RaftTasks.ELECTION, ELECTION)
-                    .refined(stage -> stage.excusedBy(Excuse.NO_DISK).optional().stressed())
-                    .withStepRulesOf("8a"),
-            stage("8b", "Raft: a replicated log", RaftTasks.LOG, LIN_KV)
-                    .refined(stage -> stage.excusedBy(Excuse.NO_DISK).optional().stressed())
-                    .withStepRulesOf("8a", "8b"),
-            stage("8c", "Raft: persistence", RaftTasks.PERSISTENCE, LIN_KV)
-                    .refined(stage -> stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
-                    .withStepRulesOf("8a", "8b", "8c"),
-            stage("8d", "Raft: snapshots", RaftTasks.SNAPSHOTS, LIN_KV + " --disk-quota 64")
-                    .refined(stage -> stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
-                    .withStepRulesOf("8a", "8b", "8c", "8d"),
-            stage("8e", "Raft: membership changes", RaftTasks.MEMBERSHIP, LIN_KV.replace("lin-kv", "lin-kv-members") + " --disk-quota 64")
-                    .refined(stage -> stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
-                    .withStepRulesOf("8a", "8b", "8c", "8d", "8e"),
-            stage("9a", "Shards: several Raft groups", ShardTasks.GROUPS, "-w kv-sharded" + THREE_GROUPS)
-                    .refined(stage -> stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
-                    .withStepRulesOf("8a", "8b", "8c", "8d", "9a"),
-            stage("9b", "Shards: moving a shard", ShardTasks.MOVES, "-w kv-moving" + THREE_GROUPS)
-                    .refined(stage -> stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
-                    .withStepRulesOf("8a", "8b", "8c", "8d", "9a", "9b"),
-            stage("9c", "Shards: two-phase commit", ShardTasks.TRANSACTIONS, "-w txn-sharded" + THREE_GROUPS)
-                    .refined(stage -> stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
-                    .withStepRulesOf("8a", "8b", "8c", "8d", "9a", "9b", "9c"));
+                stage("1", "Echo", IntroductoryTasks.ECHO, "-w echo --node-count 1 --time-limit 10")
+                        .excusedBy(Excuse.ALWAYS_REPLIES)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(longAndIdle("--time-limit 600")),
+                stage(
+                                "2",
+                                "Unique IDs",
+                                IntroductoryTasks.UNIQUE_IDS,
+                                "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total"
+                                        + PARTITIONS)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(longAndIdle("--time-limit 105")),
+                stage(
+                                "3a",
+                                "Broadcast: one node",
+                                BroadcastTasks.ONE_NODE,
+                                "-w broadcast --node-count 1 --time-limit 20 --rate 10")
+                        .excusedBy(Excuse.SINGLE_NODE)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(longAndIdle("--time-limit 120")),
+                stage(
+                                "3b",
+                                "Broadcast: many nodes",
+                                BroadcastTasks.MANY_NODES,
+                                "-w broadcast --node-count 5 --time-limit 20 --rate 10")
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(BROADCAST_RACES)
+                        .withRuns(longAndIdle("--time-limit 120")),
+                stage(
+                                "3c",
+                                "Broadcast: partitions",
+                                BroadcastTasks.PARTITIONS,
+                                "-w broadcast --node-count 5 --time-limit 20 --rate 10" + PARTITIONS)
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(BROADCAST_RACES)
+                        .withRuns(longAndIdle("--time-limit 120 --nemesis-interval 40")),
+                stage(
+                                "3d",
+                                "Broadcast: fast, few messages",
+                                BroadcastTasks.FAST,
+                                broadcastWithin(new Limits(30d, 400d, 600d)))
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(LARGE_BROADCAST_RACES)
+                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition")),
+                stage(
+                                "3e",
+                                "Broadcast: fewer messages",
+                                BroadcastTasks.FRUGAL,
+                                broadcastWithin(new Limits(20d, 1000d, 2000d)))
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(LARGE_BROADCAST_RACES)
+                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition")),
+                stage(
+                                "4",
+                                "Grow-only counter",
+                                CounterTasks.COUNTER,
+                                "-w g-counter --node-count 3 --time-limit 20 --rate 100" + PARTITIONS)
+                        .excusedBy(Excuse.COLD_CACHE)
+                        .withRuns(COUNTER_RACES)
+                        .withRuns(OVERLAPPING)
+                        .withRuns(OVERLAPPING_COUNTER_RACES)
+                        .withRuns(longAndIdle("--time-limit 80")),
+                stage(
+                                "5a",
+                                "Log: one node",
+                                LogTasks.LOG,
+                                "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
+                        .excusedBy(Excuse.SINGLE_NODE)
+                        .withRuns(LOG_RACES)
+                        .withRuns(longAndIdle(LONG_LOG)),
+                stage(
+                                "5b",
+                                "Log: many nodes",
+                                LogTasks.LOG,
+                                "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
+                        .excusedBy(Excuse.SINGLE_OWNER)
+                        .withRuns(LOG_RACES)
+                        .withRuns(longAndIdle(LONG_LOG)),
+                stage(
+                                "5c",
+                                "Log: few messages",
+                                LogTasks.LOG,
+                                "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .withRuns(LOG_RACES)
+                        .withRuns(longAndIdle(LONG_LOG)),
+                stage(
+                                "6a",
+                                "Transactions: one node",
+                                TransactionTasks.ONE_NODE,
+                                TXN + " --node-count 1 --consistency-models read-uncommitted")
+                        .excusedBy(Excuse.SINGLE_NODE)
+                        .withRuns(TRANSACTION_RACES)
+                        .withRuns(longAndIdle(LONG_TXN)),
+                stage(
+                                "6b",
+                                "Transactions: read uncommitted",
+                                TransactionTasks.READ_UNCOMMITTED,
+                                TXN + " --node-count 2 --consistency-models read-uncommitted",
+                                TXN + " --node-count 2 --consistency-models read-uncommitted" + PARTITIONS)
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .withRuns(TRANSACTION_RACES)
+                        .withRuns(longAndIdle(LONG_TXN + " --nemesis=partition")),
+                stage(
+                                "6c",
+                                "Transactions: read committed",
+                                TransactionTasks.READ_COMMITTED,
+                                TXN + " --node-count 2 --consistency-models read-committed" + PARTITIONS)
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .withRuns(TRANSACTION_RACES)
+                        .withRuns(longAndIdle(LONG_TXN)),
+                stage("8a", "Raft: leader election", RaftTasks.ELECTION, ELECTION)
+                        .refined(stage ->
+                                stage.excusedBy(Excuse.NO_DISK).optional().stressed())
+                        .withStepRulesOf("8a"),
+                stage("8b", "Raft: a replicated log", RaftTasks.LOG, LIN_KV)
+                        .refined(stage ->
+                                stage.excusedBy(Excuse.NO_DISK).optional().stressed())
+                        .withStepRulesOf("8a", "8b"),
+                stage("8c", "Raft: persistence", RaftTasks.PERSISTENCE, LIN_KV)
+                        .refined(stage ->
+                                stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
+                        .withStepRulesOf("8a", "8b", "8c"),
+                stage("8d", "Raft: snapshots", RaftTasks.SNAPSHOTS, LIN_KV + " --disk-quota 64")
+                        .refined(stage ->
+                                stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
+                        .withStepRulesOf("8a", "8b", "8c", "8d"),
+                stage(
+                                "8e",
+                                "Raft: membership changes",
+                                RaftTasks.MEMBERSHIP,
+                                LIN_KV.replace("lin-kv", "lin-kv-members") + " --disk-quota 64")
+                        .refined(stage ->
+                                stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
+                        .withStepRulesOf("8a", "8b", "8c", "8d", "8e"),
+                stage("9a", "Shards: several Raft groups", ShardTasks.GROUPS, "-w kv-sharded" + THREE_GROUPS)
+                        .refined(stage ->
+                                stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
+                        .withStepRulesOf("8a", "8b", "8c", "8d", "9a"),
+                stage("9b", "Shards: moving a shard", ShardTasks.MOVES, "-w kv-moving" + THREE_GROUPS)
+                        .refined(stage ->
+                                stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
+                        .withStepRulesOf("8a", "8b", "8c", "8d", "9a", "9b"),
+                stage("9c", "Shards: two-phase commit", ShardTasks.TRANSACTIONS, "-w txn-sharded" + THREE_GROUPS)
+                        .refined(stage ->
+                                stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
+                        .withStepRulesOf("8a", "8b", "8c", "8d", "9a", "9b", "9c"));
     }
 
     private static StageDefinition stage(String id, String title, List<Rule> rules, String... commands) {
-        List<Stage.Official> runs = Stream.of(commands).map(command -> new Stage.Official(command, Limits.NONE)).toList();
+        List<Stage.Official> runs = Stream.of(commands)
+                .map(command -> new Stage.Official(command, Limits.NONE))
+                .toList();
         return stage(id, title, rules, runs);
     }
 
@@ -162,12 +230,15 @@ public final class Stages {
     }
 
     private static List<Stage.Official> broadcastWithin(Limits limits) {
-        return List.of(new Stage.Official(BROADCAST_25, limits), new Stage.Official(BROADCAST_25 + PARTITIONS, Limits.NONE));
+        return List.of(
+                new Stage.Official(BROADCAST_25, limits), new Stage.Official(BROADCAST_25 + PARTITIONS, Limits.NONE));
     }
 
     /** Returns nothing for the broker, and for a stage that a user has made. */
     public static Optional<StageDefinition> find(String id) {
-        return Stage.DEFINITIONS.stream().filter(definition -> definition.stage().id().equals(id)).findFirst();
+        return Stage.DEFINITIONS.stream()
+                .filter(definition -> definition.stage().id().equals(id))
+                .findFirst();
     }
 
     /** @throws java.util.NoSuchElementException if there is no such simulated stage */

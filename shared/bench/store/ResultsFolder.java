@@ -1,11 +1,10 @@
 package bench.store;
 
-import bench.workload.Options;
-import java.util.ArrayList;
 import bench.edn.EdnHistory;
 import bench.run.Outcome;
 import bench.run.Trial;
 import bench.support.Folders;
+import bench.workload.Options;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +14,7 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;

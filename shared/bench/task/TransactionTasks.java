@@ -35,7 +35,8 @@ public final class TransactionTasks {
             notChecked("A dirty write that no read reveals."));
 
     public static final List<Rule> READ_UNCOMMITTED = Rule.extend(
-            ONE_NODE, warns("The nodes share their writes, and their final reads agree.", "nothing-shared", "diverged"));
+            ONE_NODE,
+            warns("The nodes share their writes, and their final reads agree.", "nothing-shared", "diverged"));
 
     public static final List<Rule> READ_COMMITTED = Rule.extend(
             READ_UNCOMMITTED,

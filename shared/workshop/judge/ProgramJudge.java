@@ -5,7 +5,6 @@ import bench.check.ProcessRunner;
 import bench.check.Program;
 import bench.check.Subject;
 import bench.check.Target;
-import bench.run.Trial;
 import bench.source.SourceProblem;
 import bench.store.ResultsFolder;
 import bench.store.Store;

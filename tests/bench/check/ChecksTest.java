@@ -1,11 +1,10 @@
 package bench.check;
 
-import bench.check.CheckRequest.Mode;
-import java.util.concurrent.CountDownLatch;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.check.CheckRequest.Mode;
 import bench.check.StopRule.When;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,7 +72,8 @@ class ChecksTest {
         };
         assertEquals(
                 Verdict.PASS,
-                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()).with(Mode.OFFICIAL))
+                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of())
+                                .with(Mode.OFFICIAL))
                         .verdict());
     }
 
@@ -119,8 +120,10 @@ class ChecksTest {
             monitor.stop();
             return Optional.of(outcome(seed, kind));
         };
-        var summary = CheckSummary.of(
-                Checks.run(Plan.of(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()).with(Mode.OFFICIAL)), monitor));
+        var summary = CheckSummary.of(Checks.run(
+                Plan.of(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of())
+                        .with(Mode.OFFICIAL)),
+                monitor));
         assertEquals(1, summary.seeds());
         assertEquals(verdict, summary.verdict());
         assertEquals(reason, summary.vacuous());
@@ -177,7 +180,11 @@ class ChecksTest {
             return Optional.of(trial.options().faults().isEmpty() ? outcome : small);
         };
 
-        assertEquals(verdict, Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()).strict()).verdict());
+        assertEquals(
+                verdict,
+                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of())
+                                .strict())
+                        .verdict());
     }
 
     @Test

@@ -1,11 +1,11 @@
 package bench.check;
 
-import bench.run.RunKind;
-import bench.run.Proof;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
+import bench.run.Proof;
+import bench.run.RunKind;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -146,12 +146,17 @@ class ContendedRunsTest {
     /** Set 0 has the seeds of a check. */
     private static Optional<Run> firstFailure(CheckRequest request, int set) {
         List<Plan.Batch> contended = Plan.of(request).batches().stream()
-                .filter(batch -> batch.series().kind().filter(RunKind::hasContention).isPresent())
+                .filter(batch ->
+                        batch.series().kind().filter(RunKind::hasContention).isPresent())
                 .filter(batch -> batch.series().proof() == Proof.SAFETY)
                 .toList();
         int runs = new Plan(request, contended).runs(Phase.SMALL_RUNS);
         List<Plan.Batch> shifted = contended.stream()
-                .map(batch -> new Plan.Batch(batch.phase(), batch.series(), batch.seeds().stream().map(seed -> seed + set * runs).toList(), false))
+                .map(batch -> new Plan.Batch(
+                        batch.phase(),
+                        batch.series(),
+                        batch.seeds().stream().map(seed -> seed + set * runs).toList(),
+                        false))
                 .toList();
         return Checks.run(new Plan(request, shifted), Monitor.silent()).firstFailure();
     }

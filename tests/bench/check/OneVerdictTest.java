@@ -42,19 +42,27 @@ class OneVerdictTest {
     /** The official runs never overlap two adds at one node, so they pass this node. */
     private static EditedSolution unorderedWrites() {
         return EditedSolution.of("4").replacing("ownSlotLock.run(() -> addToOwnSlot(request.delta()));", """
-                ownSlot = new Slot(ownSlot.sum() + request.delta(), "");
-                go(() -> slots.write(id(), ownSlot));
-                """);
+            ownSlot = new Slot(ownSlot.sum() + request.delta(), "");
+            go(() -> slots.write(id(), ownSlot));
+            """);
     }
 
     static List<Sample> samples() throws SourceProblem {
         return List.of(
                 new Sample("an older write lands last", "4", false, unorderedWrites()),
                 new Sample("sends each value once", "3c", false, EditedSolution.ofFile("challenges/3b.java")),
-                new Sample("steps over a hole", "5c", false, EditedSolution.ofFile("challenges/variants/5c-uncached-offsets.java")),
+                new Sample(
+                        "steps over a hole",
+                        "5c",
+                        false,
+                        EditedSolution.ofFile("challenges/variants/5c-uncached-offsets.java")),
                 new Sample("repairs without partitions", "3b", true, EditedSolution.ofFile("challenges/3c.java")),
                 new Sample("batches for 25 nodes among 5", "3c", true, EditedSolution.ofFile("challenges/3e.java")),
-                new Sample("writes behind", "4", true, EditedSolution.ofFile("tests/tasks/nodes/counter-writes-behind.java")));
+                new Sample(
+                        "writes behind",
+                        "4",
+                        true,
+                        EditedSolution.ofFile("tests/tasks/nodes/counter-writes-behind.java")));
     }
 
     @ParameterizedTest(name = "{0}")
@@ -68,27 +76,34 @@ class OneVerdictTest {
 
         Map<String, Boolean> passes = new LinkedHashMap<>();
         for (String more : List.of("", " --seeds 25", " --limit server_msgs_per_op=500")) {
-            passes.put("check" + more, Check.line("check --strict --no-story" + more, file).exit() == 0);
+            passes.put(
+                    "check" + more,
+                    Check.line("check --strict --no-story" + more, file).exit() == 0);
         }
         passes.put("task", passesCommandOfTask(exercise, file));
         for (Mode mode : List.of(Mode.EXERCISE, Mode.VERIFICATION)) {
-            passes.put(mode.name(), new ExerciseCheck(_ -> {}).judge(submission.with(mode)) instanceof Judgement.Passed);
+            passes.put(
+                    mode.name(), new ExerciseCheck(_ -> {}).judge(submission.with(mode)) instanceof Judgement.Passed);
         }
 
-        assertEquals(List.of(sample.isCorrect()), passes.values().stream().distinct().toList(), passes::toString);
+        assertEquals(
+                List.of(sample.isCorrect()), passes.values().stream().distinct().toList(), passes::toString);
     }
 
     @Test
     void theCommandOfAnAssignedTaskMakesTheSmallRunsUnderItsOptions() throws IOException {
         Path assignment = Files.writeString(folder.resolve("week.toml"), """
-                version = 1
+            version = 1
 
-                [[exercise]]
-                id = "4-slow"
-                task = "Count slowly."
-                options = ["--rate", "5"]
-                """);
-        Exercise exercise = Catalog.read(Path.of("")).withAssignment(assignment).find("4-slow").orElseThrow();
+            [[exercise]]
+            id = "4-slow"
+            task = "Count slowly."
+            options = ["--rate", "5"]
+            """);
+        Exercise exercise = Catalog.read(Path.of(""))
+                .withAssignment(assignment)
+                .find("4-slow")
+                .orElseThrow();
         Path file = unorderedWrites().writeTo(folder);
 
         Check.line("check --strict --rate 5 --seeds 3", file).passesWith("left out: the small runs");
@@ -99,7 +114,10 @@ class OneVerdictTest {
     @FullRun
     void anAddThatCanNeverSucceedFailsTheFirstRun() throws IOException {
         EditedSolution.of("4")
-                .replacing("ownSlotLock.run(() -> addToOwnSlot(request.delta()));", "slots.cas(\"absent\", ownSlot, ownSlot); if (request.delta() >= 0) throw new node.RpcError(20, \"key does not exist\");")
+                .replacing(
+                        "ownSlotLock.run(() -> addToOwnSlot(request.delta()));",
+                        "slots.cas(\"absent\", ownSlot, ownSlot); if (request.delta() >= 0) throw new"
+                                + " node.RpcError(20, \"key does not exist\");")
                 .check(folder, "--strict", "--no-story")
                 .failsWith("no add succeeded", "--seed 100")
                 .omits("Requests overlapped");
@@ -107,7 +125,8 @@ class OneVerdictTest {
 
     /** The path may contain spaces, so the command is made for a name that has none. */
     private static boolean passesCommandOfTask(Exercise exercise, Path file) {
-        var words = new ArrayList<>(List.of(exercise.checkCommand("", Path.of("FILE")).strip().split(" ")));
+        var words = new ArrayList<>(
+                List.of(exercise.checkCommand("", Path.of("FILE")).strip().split(" ")));
         words.replaceAll(word -> word.equals("FILE") ? file.toString() : word);
         return Check.run(words, "--no-story").exit() == 0;
     }

@@ -1,20 +1,18 @@
 package bench.check;
 
-import score.Limit;
-import java.util.Map;
-import bench.run.Strictness;
-import bench.run.Stages;
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.CheckRequest.Mode;
 import bench.run.Stage;
+import bench.run.Stages;
 import bench.run.StressStyle;
+import bench.run.Strictness;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -23,7 +21,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import score.Limit;
 import sim.fault.Fault;
 
 class PlanTest {
@@ -94,7 +94,9 @@ class PlanTest {
     @Test
     void askingForLessMakesOnlyTheNamedRunsAndSaysSo() {
         CheckRequest plain = request("4", true);
-        List<Trial> official = plain.trials().stream().map(trial -> trial.with(Strictness.OFFICIAL)).toList();
+        List<Trial> official = plain.trials().stream()
+                .map(trial -> trial.with(Strictness.OFFICIAL))
+                .toList();
         Map<String, CheckRequest> less = Map.of(
                 "--seed", plain.with(SeedChoice.only(7)),
                 "the limit of 3 seeds", plain.with(new SeedChoice.First(3)),
@@ -113,7 +115,8 @@ class PlanTest {
     @MethodSource("tasks.TaskTextTest#stages")
     void noTwoRowsOfAStageShareASeed(String stage) {
         List<Long> seeds = Stages.find(stage).orElseThrow().kinds().stream()
-                .flatMap(kind -> Stream.concat(kind.seeds(true).stream(), kind.seeds(false).stream()).distinct())
+                .flatMap(kind -> Stream.concat(kind.seeds(true).stream(), kind.seeds(false).stream())
+                        .distinct())
                 .toList();
 
         assertEquals(seeds.stream().distinct().toList(), seeds);
@@ -121,7 +124,8 @@ class PlanTest {
 
     private static Set<String> replayOptions(Plan plan) {
         return plan.batches().stream()
-                .flatMap(batch -> batch.seeds().stream().map(seed -> batch.series().options(seed).replayCommand("check", seed)))
+                .flatMap(batch -> batch.seeds().stream()
+                        .map(seed -> batch.series().options(seed).replayCommand("check", seed)))
                 .collect(Collectors.toSet());
     }
 

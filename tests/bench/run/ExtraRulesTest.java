@@ -1,15 +1,15 @@
 package bench.run;
 
-import bench.task.Rule;
-import java.util.ArrayList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
+import bench.task.Rule;
 import bench.task.Task;
 import bench.task.TaskWorkload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +40,9 @@ class ExtraRulesTest {
         Trial trial = trial("8a").with(REQUIRES_RECOVERY);
 
         assertEquals(Optional.of(Severity.FAILS), severity(run(trial, task("8a")), Refusals.OUT_OF_SERVICE));
-        assertEquals(Optional.of(Severity.WARNS), severity(run(trial, allowing("8a", Refusals.OUT_OF_SERVICE)), Refusals.OUT_OF_SERVICE));
+        assertEquals(
+                Optional.of(Severity.WARNS),
+                severity(run(trial, allowing("8a", Refusals.OUT_OF_SERVICE)), Refusals.OUT_OF_SERVICE));
     }
 
     @Test
@@ -78,7 +80,9 @@ class ExtraRulesTest {
     private static Task allowing(String stage, String... anomalies) {
         var rules = new ArrayList<Rule>();
         for (Rule rule : task(stage).ownRules()) {
-            List<String> others = rule.anomalies().stream().filter(name -> !List.of(anomalies).contains(name)).toList();
+            List<String> others = rule.anomalies().stream()
+                    .filter(name -> !List.of(anomalies).contains(name))
+                    .toList();
             rules.add(new Rule(rule.kind(), rule.sentence(), others));
         }
         rules.add(new Rule(Rule.Kind.ALLOWS, "Anything goes.", List.of(anomalies)));
