@@ -106,6 +106,9 @@ final class CheckCommand extends Verb {
 
     @Override
     public Integer call() throws SourceProblem {
+        if (processes.program().isEmpty()) {
+            words = KeptNames.resolve(words);
+        }
         requireCompatibleOptions();
         List<CheckRequest> requests = requests();
         processes.requireMeaning(

@@ -189,7 +189,7 @@ final class ScoreCommand extends Verb {
         }
     }
 
-    private static List<Entrant> keptVersions(Workspace workspace) {
+    static List<Entrant> keptVersions(Workspace workspace) {
         return workspace.catalog().all().stream()
                 .flatMap(exercise -> KeptVersion.allOf(workspace, exercise).stream()
                         .map(version -> Entrant.ofUser(version.name(), exercise.stage(), version.file())))

@@ -74,12 +74,9 @@ final class WatchCommand extends Verb {
         ParseResult command = spec.commandLine().getParseResult();
         List<String> folders = programOptions.ownWords(command, words);
         if (programOptions.program().isPresent()) {
-            if (!folders.isEmpty()) {
-                throw new UserError("watch --bin uses the working directory, not " + folders.getFirst()
-                        + ". Arguments for the program go after --.");
-            }
+            Optional<Exercise> exercise = exerciseForProgram(folders);
             programOptions.addArguments(programOptions.trailingWords(command));
-            watchProgram(new Program(programOptions.program().get(), programOptions.arguments()));
+            watchProgram(new Program(programOptions.program().get(), programOptions.arguments()), exercise);
         } else if (buildCommand != null || !sources.isEmpty()) {
             throw new UserError("--build and --sources are for a program in any language. Name it with --bin.");
         } else if (folders.size() > 1) {
@@ -88,6 +85,21 @@ final class WatchCommand extends Verb {
             watchWorkspace(folders.isEmpty() ? Workspace.locate(null) : open(folders.getFirst()));
         }
         return ExitCodes.PASS;
+    }
+
+    private static Optional<Exercise> exerciseForProgram(List<String> names) {
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        Catalog catalog = Catalog.read(Repository.root()).withoutFindTheBug();
+        String name = names.getFirst();
+        Optional<Exercise> exercise = catalog.find(name);
+        if (names.size() > 1 || (exercise.isEmpty() && Files.exists(Path.of(name)))) {
+            throw new UserError("watch --bin uses the working directory, and takes at most one exercise, not "
+                    + String.join(" ", names) + ". Arguments for the program go after --.");
+        }
+        return Optional.of(exercise.orElseThrow(() ->
+                new UserError(catalog.noSuchExercise(name).getMessage() + " Arguments for the program go after --.")));
     }
 
     /** Opens the workspace of that name or, if there is no such folder, the default one at the exercise of that name. */
@@ -121,7 +133,7 @@ final class WatchCommand extends Verb {
         out().println("Your progress is saved. To continue, run: " + workspace.launcher() + " watch");
     }
 
-    private void watchProgram(Program program) throws InterruptedException {
+    private void watchProgram(Program program, Optional<Exercise> exercise) throws InterruptedException {
         for (Path source : sources) {
             if (!Files.exists(source)) {
                 throw new UserError("--sources " + source + " does not exist");
@@ -129,6 +141,7 @@ final class WatchCommand extends Verb {
         }
         Workspace workspace = Workspace.forProgram();
         workspace.repairProgress().ifPresent(out()::println);
+        exercise.ifPresent(workspace::select);
         var project = new Project(program, Optional.ofNullable(buildCommand));
         var store = new Store(workspace.folder().resolve("store"));
         try (var judge = new ProgramJudge(BinCommand::command, store)) {

@@ -44,6 +44,24 @@ public final class Entrants {
         return withDistinctNames(entrants);
     }
 
+    /** Replaces the name or the folder of each kept version with the path of its file. */
+    public List<String> withKeptFiles(List<String> words) {
+        Optional<Stage> hinted =
+                words.stream().flatMap(word -> Stage.find(word).stream()).findFirst();
+        return words.stream()
+                .map(word -> keptBy(word, hinted)
+                        .map(version -> version.file().toString())
+                        .orElse(word))
+                .toList();
+    }
+
+    private Optional<Entrant> keptBy(String word, Optional<Stage> hinted) {
+        if (Stage.find(word).isPresent()) {
+            return Optional.empty();
+        }
+        return keptNamed(word).isEmpty() ? keptAt(word) : Optional.of(keptVersion(word, hinted));
+    }
+
     /** @param stageWords the stage that both nodes solve, or nothing */
     public List<Entrant> compared(List<String> pair, List<String> stageWords) throws SourceProblem {
         String misuse = "--compare takes two different solutions, as in --compare first,src/Stage3d.java";

@@ -24,16 +24,16 @@ public final class Guarantees {
                         .thenComparingDouble(row -> row.cost().serverMsgsPerOp().mean()));
     }
 
-    /** Returns a sentence such as "The reference gives up durability.", or an empty string if it gives up nothing. */
+    /** Returns a sentence that says what the cheaper design risks, or an empty string if it gives up nothing. */
     public static String givenUp(String subject, Row cheaper, Row stronger) {
         var lost = new ArrayList<String>();
         if (cheaper.durabilityRank() < stronger.durabilityRank()) {
-            lost.add("durability");
+            lost.add("lose acknowledged data when a node crashes");
         }
         if (lags(cheaper) && !lags(stronger)) {
-            lost.add("up-to-date reads");
+            lost.add("reply to a read with old data");
         }
-        return lost.isEmpty() ? "" : subject + " gives up " + String.join(" and ", lost) + ".";
+        return lost.isEmpty() ? "" : subject + " can " + String.join(", and can ", lost) + ".";
     }
 
     private static boolean lags(Row row) {

@@ -143,7 +143,7 @@ class LintTest {
 
     @Test
     void staticState() throws SourceProblem {
-        assertEachLine(MEMBERS, "static state, so the simulator must load all classes again", """
+        assertEachLine(MEMBERS, "static field, which looks shared, although nodes share no memory", """
             static final Map<String, String> STATE = new HashMap<>();
             static final List<String> LOG = Collections.synchronizedList(new ArrayList<>());
             static final AtomicLong NEXT = new AtomicLong();

@@ -11,14 +11,17 @@ import bench.source.SourceProblem;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import node.Node;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import workshop.exercise.Exercise;
 
 class CarryForwardTest {
     @TempDir
@@ -60,6 +63,23 @@ class CarryForwardTest {
                 Stage3b() {}
             }
             """, Workspaces.read(workspace, "3b"));
+    }
+
+    @Test
+    void theTaskNamesEveryToolThatAReplacedStartersCommentIntroduces() {
+        Pattern tool = Pattern.compile("(?m)(?:^ \\* |\\G).*?\\{@(?:code|link) ([\\w.]+)");
+        var named = new ArrayList<String>();
+        for (Exercise exercise : Workspaces.CATALOG.exercises()) {
+            if (exercise.continues().isPresent() && !CarryForward.hasBaseClass(exercise)) {
+                List<String> tools = tool.matcher(ExerciseSource.starter(exercise))
+                        .results()
+                        .map(match -> match.group(1))
+                        .toList();
+                assertContains(exercise.task(), tools.toArray(String[]::new));
+                named.addAll(tools);
+            }
+        }
+        assertTrue(named.containsAll(List.of("node.Notice", "rpc", "Kv.LIN")), named::toString);
     }
 
     @Test

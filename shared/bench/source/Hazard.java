@@ -58,8 +58,8 @@ public enum Hazard {
             "java/lang/management/.*",
             "java/net/(InetAddress|NetworkInterface)\\..*"),
     STATIC(
-            "has mutable static state, so the simulator must load all classes again for each node",
-            "use an instance field instead"),
+            "keeps state in a static field, which looks shared, although nodes share no memory",
+            "remove `static`, so that the field belongs to one node"),
     STDIN(
             "reads stdin, which is reserved for incoming messages",
             "handle messages with on() instead",

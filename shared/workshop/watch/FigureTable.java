@@ -60,7 +60,8 @@ final class FigureTable {
             lines.add(Line.aside("  Changes are averages over "
                     + changes.getFirst().seeds() + " seeds, with a confidence interval."));
         }
-        scoreboard.ifPresent(board -> board.notes().forEach(note -> lines.add(Line.aside("  " + note))));
+        scoreboard.ifPresent(
+                board -> board.notes(passed.samples()).forEach(note -> lines.add(Line.aside("  " + note))));
         return lines;
     }
 

@@ -99,9 +99,20 @@ final class Layout {
         return viewport.rowsAbove() > 0 ? "↑ more above" : "";
     }
 
-    private static AttributedString checklist(Checklist checklist, boolean canKeep) {
+    /** If the row is too wide, it leaves out the earliest steps that have passed. */
+    private AttributedString checklist(Checklist checklist, boolean canKeep) {
+        List<Step> steps = List.of(Step.values());
+        AttributedString row = checklist(steps, checklist, canKeep);
+        while (row.columnLength() > columns && steps.getFirst() != checklist.current()) {
+            steps = steps.subList(1, steps.size());
+            row = checklist(steps, checklist, canKeep);
+        }
+        return row;
+    }
+
+    private static AttributedString checklist(List<Step> steps, Checklist checklist, boolean canKeep) {
         var row = new AttributedStringBuilder();
-        for (Step step : Step.values()) {
+        for (Step step : steps) {
             if (step == checklist.current()) {
                 row.append(currentStep(checklist)).append(GAP);
             } else if (checklist.begun().contains(step)) {

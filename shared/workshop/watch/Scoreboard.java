@@ -10,6 +10,7 @@ import score.Change;
 import score.Figure;
 import score.Guarantees;
 import score.Row;
+import score.Samples;
 import score.Scores;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
@@ -59,19 +60,34 @@ record Scoreboard(Row reference, Optional<Row> best, Optional<Row> stronger) {
                 reference.onFirst(seeds), best.map(row -> row.onFirst(seeds)), stronger.map(row -> row.onFirst(seeds)));
     }
 
-    /** Names the other designs, and says what the cheaper ones give up. */
-    List<String> notes() {
+    /** Names the other designs, says what the cheaper ones give up, and whether the learner has beaten them. */
+    List<String> notes(Samples learners) {
         var notes = new ArrayList<String>();
         stronger.ifPresent(row -> {
             notes.add(Guarantees.givenUp("The reference", reference, row));
-            notes.add("%s does not, and needs %s %s."
+            notes.add("The task allows that. %s avoids it, with %s %s."
                     .formatted(row.name(), Figure.SERVERS.cell(row.cost().figures()), Figure.SERVERS.label()));
         });
-        best.ifPresent(row -> {
-            notes.add("The record for messages is " + row.name() + ": " + row.idea() + ".");
-            notes.add(Guarantees.givenUp("It", row, stronger.orElse(reference)));
-        });
+        notes.add(standing(learners));
+        best.ifPresent(row -> notes.add(Guarantees.givenUp(row.name(), row, stronger.orElse(reference))));
         notes.removeIf(String::isEmpty);
         return notes;
+    }
+
+    /** Compares the learner's server messages with those of our cheapest design, by the rule of {@code score}. */
+    private String standing(Samples learners) {
+        Samples ours = best.orElse(reference).samples();
+        String holder = best.map(row -> row.name() + ": " + row.idea()).orElse("the reference");
+        if (Change.improves(Figure.SERVERS, ours, learners)) {
+            return "You have beaten our record for messages, held by " + holder + ".";
+        }
+        boolean looksLower = Change.of(Figure.SERVERS, ours, learners)
+                .filter(change -> change.after() < change.before())
+                .isPresent();
+        if (looksLower) {
+            return "Your node sent fewer messages than our best design, but these seeds show no clear lead over "
+                    + holder + ".";
+        }
+        return best.isPresent() ? "The record for messages is " + holder + "." : "";
     }
 }

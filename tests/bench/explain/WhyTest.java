@@ -1,5 +1,6 @@
 package bench.explain;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import cli.Check;
@@ -42,6 +43,16 @@ class WhyTest {
     void saysWhatTheSlipDid(String stage, String right, String wrong, String sentence) throws IOException {
         String out = check(stage, right, wrong, stage.equals("6a") ? "--strict" : "");
         assertTrue(out.contains(sentence), out);
+    }
+
+    @Test
+    void aFieldThatWasReadInsteadOfTheStoreIsTracedToWhereItWasSet() {
+        Path node = Path.of("tests", "bench", "explain", "nodes", "log-caches-empty-slot.java");
+
+        String out = Check.line("check --strict 5b", node).out();
+
+        assertTrue(out.contains("cache.putIfAbsent(name, found)"), out);
+        assertFalse(out.contains("came from"), out);
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.jline.utils.AttributedString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import workshop.judge.Step;
 
 class LayoutTest {
     private static final Screen.Header HEADER = new Screen.Header("Exercise 1: Echo", "src/Stage1.java", 3, 20, true);
@@ -46,6 +47,19 @@ class LayoutTest {
         assertTrue(top.get(21).contains("81 more lines"), top::toString);
         assertTrue(top.getLast().matches("r result.*q quit"), top::toString);
         assertEquals("line 100 of the text", bottom.get(20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PASSED, v keep and compare", "EXPLAINING, » explaining"})
+    void theLongestChecklistKeepsItsEndInEightyColumns(Checklist.State state, String end) {
+        var checklist = new Checklist(List.of(Step.values()), state, 20, 20);
+
+        String row = new Layout(80, 24, Optional.empty())
+                .render(HEADER, numberedLines(), checklist)
+                .get(22)
+                .toString();
+
+        assertTrue(row.endsWith("more seeds  " + end), row);
     }
 
     @Test

@@ -52,11 +52,27 @@ class ScoreboardTest {
     @Test
     void aCheapDesignStandsBesideWhatItGivesUp() {
         assertContains(
-                Scoreboard.of(exercise("5c"), COURSE).orElseThrow().notes().toString(),
-                "The reference gives up durability and up-to-date reads.",
-                "5c-cached-messages does not");
-        assertContains(
-                Scoreboard.of(exercise("4"), COURSE).orElseThrow().notes().toString(), "It gives up durability.");
+                notesOnReference("5c"),
+                "The reference can lose acknowledged data when a node crashes, and can reply to a read with old data.",
+                "The task allows that. 5c-cached-messages avoids it");
+        assertContains(notesOnReference("4"), "The record for messages is", "can lose acknowledged data");
+    }
+
+    private static String notesOnReference(String id) {
+        Scoreboard board = Scoreboard.of(exercise(id), COURSE).orElseThrow();
+        return board.notes(board.reference().samples()).toString();
+    }
+
+    @Test
+    void aLearnerWhoBeatsOurBestDesignIsTold() {
+        Scoreboard board = Scoreboard.of(exercise("3c"), COURSE).orElseThrow();
+        Row outbox = board.best().orElseThrow();
+        var withoutOutbox = new Scoreboard(board.reference(), Optional.empty(), Optional.empty());
+
+        assertEquals(
+                List.of("You have beaten our record for messages, held by the reference."),
+                withoutOutbox.notes(outbox.samples()));
+        assertContains(board.notes(outbox.samples()).toString(), "The record for messages is 3c-outbox");
     }
 
     @Test

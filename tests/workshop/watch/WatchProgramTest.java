@@ -64,6 +64,16 @@ class WatchProgramTest {
                 "|verdict |pass |pass");
     }
 
+    @Test
+    void opensTheExerciseThatIsNamed() throws IOException, InterruptedException {
+        try (var watch = WatchProcess.onPipesIn(project, "watch", "3c", "--bin", "node")) {
+            watch.await("Exercise 3c: ");
+            watch.type("q\n");
+
+            assertEquals(0, watch.exitCode());
+        }
+    }
+
     /** The pseudo-terminal comes from util-linux's {@code script}. */
     @Test
     @EnabledOnOs(OS.LINUX)

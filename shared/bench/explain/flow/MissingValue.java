@@ -133,7 +133,15 @@ record MissingValue(
         Cell cell = gain.cell();
         facts.say("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
         Collection<StoreRead> others = read.storeReads();
-        if (cell.isInStore() && !others.isEmpty()) {
+        List<TracedMessage> earlierReads = memory.reads().stream()
+                .filter(each -> each.cell().equals(cell) && each.time() < read.end())
+                .map(StoreRead::request)
+                .filter(request -> request.src().equals(read.author()))
+                .toList();
+        if (!earlierReads.isEmpty()) {
+            // The node has read this very key before, so the way in which it builds the name is not at fault.
+            whyNot().ifPresent(whyNot -> whyNot.remembered(read.tasks(), earlierReads));
+        } else if (cell.isInStore() && !others.isEmpty()) {
             facts.say("It read "
                     + Words.some(
                             others.stream().map(each -> Words.quote(each.cell().name()))));

@@ -88,6 +88,41 @@ public final class WhyNot {
                 .sorted(Comparator.comparingInt(each -> each.step().id())));
     }
 
+    /** Looks for a field that the tasks read instead of a key, and that was set after one of these reads of the key. */
+    public boolean remembered(List<TracedTask> tasks, List<TracedMessage> readsOfKey) {
+        List<Step> writes = tasks.stream()
+                .flatMap(task -> recording.stepsOf(task.number()).stream())
+                .flatMap(step -> writeSeenBy(step).stream())
+                .sorted(Comparator.comparingInt(Step::id))
+                .toList();
+        for (TracedMessage read : readsOfKey.reversed()) {
+            Optional<Step> copy = writes.stream()
+                    .filter(write ->
+                            write.event() > read.sent() && words.task(write).equals(read.sender()))
+                    .findFirst();
+            if (copy.isPresent()) {
+                Step write = copy.get();
+                facts.detail("It used " + StepWords.target(write) + " instead. " + words.actor(write)
+                        + " had read the key " + graph.when(read.sent()) + ", and then " + words.action(write));
+                facts.show(read.sent());
+                words.event(write).ifPresent(facts::show);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** If a step read a field or an entry of a node's map, returns the last write to it. */
+    private static Optional<Step> writeSeenBy(Step read) {
+        return read.location()
+                .filter(location -> read.touchesState() && !read.isChange())
+                .filter(location -> location.key() != null && !location.owner().isStore())
+                .flatMap(location -> location.owner().accesses().reversed().stream()
+                        .filter(access -> access.is(Kind.WRITE) && access.id() < read.id())
+                        .filter(write -> write.location().equals(read.location()))
+                        .findFirst());
+    }
+
     /** Looks for a call or a branch that chose what a reply had, instead of this value. */
     public boolean read(TracedMessage reply, Evidence evidence) {
         for (Step wrong : why.valuesOf(reply, evidence)) {
