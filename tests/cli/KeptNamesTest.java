@@ -16,17 +16,17 @@ class KeptNamesTest {
             new Entrants(Path.of(""), List.of(kept("3c", "first"), kept("3d", "first"), kept("3d", "star")));
 
     private static Entrant kept(String stage, String name) {
-        return Entrant.ofUser(name, Stage.find(stage).orElseThrow(), Path.of(stage + "-" + name + ".java"));
+        return Entrant.ofUser(name, Stage.find(stage).orElseThrow(), Path.of(stage, name, "N.java"));
     }
 
     @Test
     void aKeptVersionBecomesItsFileAndOtherWordsStay() {
-        assertEquals(List.of("3d-star.java", "mine.java"), ENTRANTS.withKeptFiles(List.of("star", "mine.java")));
+        assertEquals(List.of("3d/star/N.java", "mine.java"), ENTRANTS.withKeptFiles(List.of("star", "mine.java")));
     }
 
     @Test
     void aNameThatSeveralExercisesHaveNeedsAStage() {
         assertThrows(UserError.class, () -> ENTRANTS.withKeptFiles(List.of("first")));
-        assertEquals(List.of("3d", "3d-first.java"), ENTRANTS.withKeptFiles(List.of("3d", "first")));
+        assertEquals(List.of("3d", "3d/first/N.java"), ENTRANTS.withKeptFiles(List.of("3d", "first")));
     }
 }
