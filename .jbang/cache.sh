@@ -185,7 +185,8 @@ train() {
 # Replaces this process with a JBang whose javac also runs with $quick. The proxy's options go the same way, because
 # JBang would copy them from JBANG_JAVA_OPTIONS into the command line that the cache keeps.
 compile() {
-  export JAVA_TOOL_OPTIONS="$(proxy_options) ${JAVA_TOOL_OPTIONS:-} $quick"
+  proxy=$(proxy_options)
+  export JAVA_TOOL_OPTIONS="${proxy:+$proxy }${JAVA_TOOL_OPTIONS:-} $quick"
   unset https_proxy HTTPS_PROXY http_proxy
   become_jbang "$@"
 }

@@ -1,5 +1,7 @@
 package api;
 
+import gallery.Variant;
+import testing.FullRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompatibilityTest {
     private static final Path SIGNATURES = Path.of("config/api/signatures.txt");
     private static final Path NAMES = Path.of("config/api/names.txt");
+    private static final Path VARIANTS = Path.of("config/api/variants.txt");
     private static final String SIMULATOR = "shared/sim/";
     private static final boolean RECORDS_ADDITIONS = System.getenv("WRITE_API") != null;
 
@@ -44,8 +47,22 @@ class CompatibilityTest {
     }
 
     @Test
-    void namesSurvive() throws IOException, SourceProblem, ReflectiveOperationException {
+    void namesSurvive() throws IOException, ReflectiveOperationException {
         assertMatches(NAMES, PublicNames.all());
+    }
+
+    @Test
+    @FullRun
+    void theVariantsClassesAndConstantsSurvive() throws IOException, SourceProblem {
+        assertMatches(VARIANTS, PublicNames.of(Variant.all(Path.of(""))));
+    }
+
+    @Test
+    void aVariantHasTheListedNames() throws IOException, SourceProblem {
+        List<Variant> one = Variant.all(Path.of("")).stream().filter(variant -> variant.file().endsWith("3c-outbox.java")).toList();
+
+        assertEquals(1, one.size());
+        assertNone(PublicNames.of(one).missingFrom(ApiList.read(VARIANTS)), VARIANTS + " lacks these:");
     }
 
     private static void assertMatches(Path file, ApiList current) throws IOException {

@@ -49,12 +49,11 @@ final class PublicNames {
 
     private PublicNames() {}
 
-    static ApiList all() throws IOException, SourceProblem, ReflectiveOperationException {
+    static ApiList all() throws ReflectiveOperationException {
         var names = new PublicNames();
         names.addCommandLines();
         names.addExitCodes();
         names.addAnomalies();
-        names.addVariants();
         for (Map.Entry<String, String> document : DOCUMENTS.entrySet()) {
             JavaType type = Json.MAPPER.constructType(Class.forName(document.getValue()));
             names.addKeys("JSON keys of " + document.getKey(), "", type);
@@ -97,8 +96,10 @@ final class PublicNames {
         list.add("anomalies", AnomalyCatalog.read(Path.of("")).names());
     }
 
-    private void addVariants() throws IOException, SourceProblem {
-        for (Variant variant : Variant.all(Path.of(""))) {
+    /** Compiles each of the variants, to find the constants that {@code --sweep} offers. */
+    static ApiList of(List<Variant> variants) throws IOException, SourceProblem {
+        var list = new ApiList();
+        for (Variant variant : variants) {
             String heading = "variant " + variant.toString().replace(".java", "");
             for (String name : new ScriptHeader(Files.readString(variant.file())).words("MAIN")) {
                 list.add(heading, List.of("class " + name));
@@ -107,6 +108,7 @@ final class PublicNames {
                 list.add(heading, List.of("sweep " + name));
             }
         }
+        return list;
     }
 
     private void addKeys(String heading, String prefix, JavaType type) {

@@ -127,6 +127,11 @@ public record Check(int exit, String out, String err) {
         return out.lines().toList();
     }
 
+    /** Returns the lines without the one that says which runs a pass left out. */
+    List<String> tableLines() {
+        return out.lines().filter(line -> !line.startsWith("    left out: ")).toList();
+    }
+
     public List<String> linesWith(String part) {
         return out.lines().filter(line -> line.contains(part)).toList();
     }

@@ -25,21 +25,29 @@ final class CheckTest {
 
     @Test
     void aLineTellsSeedsOperationsMessagesAndTime() {
-        var line = Check.shortly("3a").lines().getLast();
+        var line = Check.shortly("3a").tableLines().getLast();
         var shape =
                 "3a +pass +1 +\\d+ +\\d+\\.\\d\\d +\\d+\\.\\d\\d +p50 \\d+ +p95 \\d+ +p99 \\d+ +max \\d+ +\\d+\\.\\d";
         assertTrue(line.matches(shape), line);
     }
 
     @Test
+    void passesSayOnceWhatTheyLeftOut() {
+        assertEquals(
+                List.of("    left out: the small runs and the rest of a plain check. To get them, remove --rate, --seed"),
+                Check.line("check 1 3a --seed 1 --rate 5").linesWith("left out"));
+        Check.line("check challenges/1.java").passes().omits("left out");
+    }
+
+    @Test
     void aLineTellsTheLag() {
-        var line = Check.shortly("5a").lines().getLast();
+        var line = Check.shortly("5a").tableLines().getLast();
         assertTrue(line.matches("5a +pass .* max lag \\d+ +\\d+\\.\\d"), line);
     }
 
     @Test
     void columnsStandBelowTheirNames() {
-        var lines = Check.line("check 1 3a --seeds 1 --time-limit 2").lines();
+        var lines = Check.line("check 1 3a --seeds 1 --time-limit 2").tableLines();
         assertEquals(3, lines.size());
         assertContains(lines.getFirst(), "verdict", "msgs/op");
         int end = lines.getFirst().indexOf("operations") + "operations".length();
@@ -66,8 +74,7 @@ final class CheckTest {
         var command = "\\$ \\./jbang check 1 3a --seeds 1 --time-limit 2";
         assertTrue(kept.getFirst().matches(command), kept.getFirst());
         assertEquals(
-                check.out()
-                        .lines()
+                check.tableLines().stream()
                         .map(line -> line.replaceFirst(" +(time \\(s\\)|\\d+\\.\\d)$", ""))
                         .toList(),
                 kept.subList(1, kept.size()));

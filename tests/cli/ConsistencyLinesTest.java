@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** What {@code check} prints about consistency models. */
 final class ConsistencyLinesTest {
     private static List<String> linesBelowTheVerdict(Check check) {
-        return check.out().lines().skip(2).toList();
+        return check.tableLines().stream().skip(2).toList();
     }
 
     @Test

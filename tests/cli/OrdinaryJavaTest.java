@@ -59,7 +59,7 @@ class OrdinaryJavaTest {
         var file = Check.source(folder, "EchoNode.java", FROM_AN_IDE);
         var check = Check.shortly("1", file.toString(), "--strict");
         check.passes();
-        assertEquals(2, check.out().lines().count(), check.out());
+        assertEquals(2, check.tableLines().size(), check.out());
         assertTrue(check.out().contains("EchoNode.java  pass"), check.out());
     }
 
@@ -68,7 +68,7 @@ class OrdinaryJavaTest {
         var file = Check.source(folder, "1-mine.java", FROM_AN_IDE);
         var check = Check.shortly("1", file.toString());
         check.passes();
-        assertEquals(3, check.out().lines().count(), check.out());
+        assertEquals(3, check.tableLines().size(), check.out());
     }
 
     @Test

@@ -31,7 +31,7 @@ final class StockJBangTest {
         check.passes();
         var warning = "    warning: jbang run fails (1): " + refusal.replace("FILE", file.toString()) + "\n";
         var hint = "    To treat warnings as failures, add --strict.\n";
-        assertTrue(check.out().endsWith(warning + hint), check.out());
+        assertTrue(check.out().contains(warning + hint), check.out());
     }
 
     @Test

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * The runs of a check, and their verdict.
  *
- * @param series the runs of each main {@link RunSeries} by seed, and then the findings of the others. Costs are measured on the first.
+ * @param series the runs of each main {@link RunSeries} by seed, and then the findings of the others.
+ *     Costs are measured on the first.
  * @param isInterrupted whether the check was stopped early. It may then have no runs at all.
  * @param explanation is present only if {@link Explanations#of} has found one
  */

@@ -222,7 +222,7 @@ public final class Engine {
             incidents.fail(src + " sent a message to " + dest + ", which does not exist");
         } else if (!clients.wasDisconnected(dest)
                 && !faults.log().wasHeldUp(src, loop.nanoTime() - CLIENT_TIMEOUT_NANOS)) {
-            muting.offend(src, "late answer", "replied to a client that had already closed");
+            muting.offend(src, new Warning("late answer", src + " replied to a client that had already closed"));
         }
     }
 

@@ -24,14 +24,13 @@ public final class Muting {
     /**
      * Reports a message after which Maelstrom would stop listening to its sender.
      *
-     * @param type the name of the warning
-     * @param what the node did, such as "replied to a client that had already closed"
+     * @param warning says what the node did, and is reported with the consequence
      */
-    public void offend(String node, String type, String what) {
+    public void offend(String node, Warning warning) {
         String consequence = isEnabled
                 ? "Maelstrom then stops listening to the node, so this run dropped all its later messages"
                 : "Maelstrom would stop listening to the node for the rest of the run";
-        incidents.warn(new Warning(type, node + " " + what + "; " + consequence));
+        incidents.warn(new Warning(warning.type(), warning.text() + "; " + consequence));
         if (isEnabled) {
             muted.add(node);
         }

@@ -40,9 +40,7 @@ class ExtraRulesTest {
         Trial trial = trial("8a").with(REQUIRES_RECOVERY);
 
         assertEquals(Optional.of(Severity.FAILS), severity(run(trial, task("8a")), Refusals.OUT_OF_SERVICE));
-        assertEquals(
-                Optional.of(Severity.WARNS),
-                severity(run(trial, allowing("8a", Refusals.OUT_OF_SERVICE)), Refusals.OUT_OF_SERVICE));
+        assertEquals(Verdict.VACUOUS, run(trial, allowing("8a", Refusals.OUT_OF_SERVICE, Liveness.UNRESPONSIVE)).verdict());
     }
 
     @Test
