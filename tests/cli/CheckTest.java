@@ -9,6 +9,7 @@ import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import node.Json;
 import org.junit.jupiter.api.Test;
