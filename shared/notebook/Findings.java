@@ -14,10 +14,10 @@ record Findings(StageResults results) {
 
     String text() {
         Row best = results.best();
-        List<Row> rivals = results.rows().stream()
+        List<Row> rivals = results.own().stream()
                 .filter(row -> row != best && row.isRight())
                 .toList();
-        if (results.rows().size() == 1 || !best.isRight()) {
+        if (results.own().size() <= 1 || !best.isRight()) {
             return "";
         }
         if (rivals.isEmpty()) {

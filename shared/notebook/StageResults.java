@@ -3,6 +3,7 @@ package notebook;
 import bench.run.Stage;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import score.Change;
@@ -15,8 +16,9 @@ import score.Row;
  *
  * @param rows those of the learner's versions; never empty
  * @param stale the rows whose code has changed since they were measured
+ * @param copies the versions that began as one of the course's designs, by their paths
  */
-record StageResults(Versions versions, Row reference, Optional<Row> stronger, List<Row> rows, List<Row> stale) {
+record StageResults(Versions versions, Row reference, Optional<Row> stronger, List<Row> rows, List<Row> stale, Map<String, Versions.Copy> copies) {
     static Optional<StageResults> of(Versions versions, Measurements measured) {
         List<Row> all = measured.rows(versions.stage());
         Optional<Row> stronger = all.isEmpty() ? Optional.empty() : measured.stronger(versions.stage());
@@ -31,7 +33,7 @@ record StageResults(Versions versions, Row reference, Optional<Row> stronger, Li
         Row reference = stored.getFirst().with("reference", stored.getFirst().origin());
         List<Row> stale =
                 rows.stream().filter(row -> !versions.isCurrent(row, reference)).toList();
-        return Optional.of(new StageResults(versions, reference, stronger.map(row -> row.onFirst(seeds)), rows, stale));
+        return Optional.of(new StageResults(versions, reference, stronger.map(row -> row.onFirst(seeds)), rows, stale, versions.copies()));
     }
 
     Stage stage() {
@@ -51,20 +53,34 @@ record StageResults(Versions versions, Row reference, Optional<Row> stronger, Li
         return index > 0 ? Optional.of(passing.get(index - 1)) : Optional.empty();
     }
 
-    /** The latest correct version wins, unless the seeds show that another sends fewer messages. */
+    /** Returns the rows without untouched copies of the course's designs. */
+    List<Row> own() {
+        return rows.stream()
+                .filter(row -> copy(row).filter(Versions.Copy::isUntouched).isEmpty())
+                .toList();
+    }
+
+    private Optional<Versions.Copy> copy(Row row) {
+        return Optional.ofNullable(row.origin()).map(origin -> copies.get(origin.file()));
+    }
+
+    /** The learner's latest correct version wins, unless the seeds show that another sends fewer messages. */
     Row best() {
+        List<Row> own = own();
+        List<Row> contenders = own.isEmpty() ? rows : own;
         Comparator<Row> bestFirst = Comparator.comparing((Row row) -> !row.passes())
                 .thenComparing(row -> !row.problem().isEmpty())
-                .thenComparing(row -> rows.stream()
+                .thenComparing(row -> contenders.stream()
                         .anyMatch(other ->
                                 other.isRight() && Change.improves(Figure.SERVERS, row.samples(), other.samples())));
-        return rows.reversed().stream().min(bestFirst).orElseThrow();
+        return contenders.reversed().stream().min(bestFirst).orElseThrow();
     }
 
     /** Returns what must follow a version's name wherever its figures appear. */
     String caveat(Row row) {
         boolean ranAsProcesses = row.origin() != null && row.origin().asProcesses();
-        return (ranAsProcesses ? " (real time)" : "") + (stale.contains(row) ? " (out of date)" : "");
+        String credit = copy(row).map(copy -> " (" + copy.credit() + ")").orElse("");
+        return credit + (ranAsProcesses ? " (real time)" : "") + (stale.contains(row) ? " (out of date)" : "");
     }
 
     /** Says which figures do not describe the present code, and which code has no figures. */

@@ -2,9 +2,11 @@ package notebook;
 
 import bench.run.Stage;
 import bench.source.Fingerprint;
+import bench.source.NodeFiles;
 import bench.source.NodeSource;
 import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
+import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
 import java.io.IOException;
@@ -18,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import node.Json;
 import score.ConstantAxis;
 import score.Entrant;
@@ -26,6 +27,7 @@ import score.Origin;
 import score.Row;
 import score.Scoring;
 import score.Sweeps;
+import workshop.Design;
 import workshop.KeptVersion;
 import workshop.Status;
 import workshop.Workspace;
@@ -56,6 +58,24 @@ record Versions(Workspace workspace, Stage stage) {
         }
         versions.add(named(workspace.file(exercise())));
         return versions;
+    }
+
+    /** A version that began as one of the course's designs. */
+    record Copy(String design, boolean isUntouched) {
+        String credit() {
+            return (isUntouched ? "the course's " : "based on the course's ") + design;
+        }
+    }
+
+    /** Returns the versions that {@code solution} has copied, by their paths in the workspace. */
+    Map<String, Copy> copies() {
+        var copies = new LinkedHashMap<String, Copy>();
+        for (KeptVersion kept : KeptVersion.allOf(workspace, exercise())) {
+            Design.behind(kept, exercise(), workspace, Repository.root())
+                    .map(design -> new Copy(design.id(), design.isUntouchedIn(kept, workspace)))
+                    .ifPresent(copy -> copies.put(pathOf(named(kept.file())), copy));
+        }
+        return copies;
     }
 
     private Entrant named(Path file) {
@@ -161,7 +181,7 @@ record Versions(Workspace workspace, Stage stage) {
     }
 
     private static String codeOf(NodeSource source) throws SourceProblem {
-        return Stream.concat(Stream.of(source), source.companions().stream())
+        return NodeFiles.of(source).all().stream()
                 .flatMap(each -> each.text().stripTrailing().lines())
                 .filter(line -> !ScriptHeader.isSourcesLine(line) && !line.startsWith("///usr/"))
                 .collect(Collectors.joining("\n"));

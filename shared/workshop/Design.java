@@ -72,13 +72,29 @@ public record Design(Exercise exercise, String name, Path file) {
      * @return the version that has its code
      */
     public KeptVersion keepIn(Workspace workspace) {
-        var snapshot = new Snapshot(workspace, exercise, ExerciseSource.inPlaceOf(exercise, file, workspace));
+        Snapshot snapshot = snapshot(workspace);
         return snapshot.keptAs().orElseGet(() -> {
             String free = name;
             for (int number = 2; snapshot.isTaken(free); number++) {
                 free = name + "-" + number;
             }
-            return snapshot.keep(free);
+            return snapshot.keep(free, Optional.of(id()));
         });
+    }
+
+    /** Finds the design that a version was copied from. Where its folder records none, its name and code decide. */
+    public static Optional<Design> behind(KeptVersion version, Exercise exercise, Workspace workspace, Path root) {
+        return allOf(exercise, root).stream()
+                .filter(design -> version.design().equals(Optional.of(design.id()))
+                        || (version.name().startsWith(design.name) && design.isUntouchedIn(version, workspace)))
+                .findFirst();
+    }
+
+    public boolean isUntouchedIn(KeptVersion version, Workspace workspace) {
+        return snapshot(workspace).hasSameCode(version);
+    }
+
+    private Snapshot snapshot(Workspace workspace) {
+        return new Snapshot(workspace, exercise, ExerciseSource.inPlaceOf(exercise, file, workspace));
     }
 }

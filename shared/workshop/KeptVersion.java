@@ -1,14 +1,17 @@
 package workshop;
 
 import bench.support.UserError;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import node.Json;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 import workshop.exercise.Exercise;
 
 /**
@@ -23,7 +26,8 @@ public record KeptVersion(String name, Path file, int number) {
     /** Records the order of keeping, which the times of files would lose in a clone. */
     static final String METADATA_FILE = "kept.json";
 
-    record Metadata(int version, int number) {
+    /** @param design the id of the course's design that the version began as a copy of */
+    record Metadata(int version, int number, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> design) {
         static final int VERSION = 1;
     }
 
@@ -40,7 +44,7 @@ public record KeptVersion(String name, Path file, int number) {
         Path fileName = workspace.file(exercise).getFileName();
         try (Stream<Path> folders = Files.list(parent)) {
             return folders.map(folder -> new KeptVersion(
-                            folder.getFileName().toString(), folder.resolve(fileName), readNumber(folder)))
+                            folder.getFileName().toString(), folder.resolve(fileName), metadata(folder).path("number").asInt(0)))
                     .filter(version -> !version.name.startsWith(".") && Files.isRegularFile(version.file))
                     .sorted(Comparator.comparingInt(KeptVersion::number).thenComparing(KeptVersion::name))
                     .toList();
@@ -53,14 +57,16 @@ public record KeptVersion(String name, Path file, int number) {
         return workspace.folder().resolve("versions").resolve(exercise.id());
     }
 
-    private static int readNumber(Path folder) {
+    /** Returns the id of the course's design that this version began as, if its folder records one. */
+    Optional<String> design() {
+        return metadata(file.getParent()).path("design").stringValueOpt();
+    }
+
+    private static JsonNode metadata(Path folder) {
         try {
-            return Json.MAPPER
-                    .readTree(TextFiles.read(folder.resolve(METADATA_FILE)))
-                    .path("number")
-                    .asInt(0);
+            return Json.MAPPER.readTree(TextFiles.read(folder.resolve(METADATA_FILE)));
         } catch (IOException | JacksonException e) {
-            return 0;
+            return Json.MAPPER.missingNode();
         }
     }
 }

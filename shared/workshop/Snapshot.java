@@ -1,5 +1,6 @@
 package workshop;
 
+import bench.source.NodeFiles;
 import bench.source.NodeSource;
 import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
@@ -17,7 +18,6 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import node.Json;
 import workshop.exercise.Exercise;
 
@@ -54,7 +54,7 @@ public final class Snapshot {
     }
 
     private static List<NodeSource> withHelpers(NodeSource source) throws SourceProblem {
-        return Stream.concat(Stream.of(source), source.companions().stream()).toList();
+        return NodeFiles.of(source).all();
     }
 
     /** Returns the kept version that has this very code, if there is one. */
@@ -64,7 +64,7 @@ public final class Snapshot {
                 .findFirst();
     }
 
-    private boolean hasSameCode(KeptVersion version) {
+    boolean hasSameCode(KeptVersion version) {
         try {
             return withoutPaths(withHelpers(NodeSource.read(version.file()))).equals(withoutPaths(files));
         } catch (SourceProblem e) {
@@ -104,6 +104,11 @@ public final class Snapshot {
      * @throws UserError if there is an {@link #objectionTo} the name, or the files cannot be written
      */
     public KeptVersion keep(String name) {
+        return keep(name, Optional.empty());
+    }
+
+    /** @param design the id of the course's design that these files are */
+    KeptVersion keep(String name, Optional<String> design) {
         objectionTo(name).ifPresent(objection -> {
             throw Errors.usage(objection);
         });
@@ -113,7 +118,7 @@ public final class Snapshot {
         Path draft = folder.resolveSibling("." + UUID.randomUUID() + ".tmp");
         try {
             try {
-                write(absolute(draft), number);
+                write(absolute(draft), new KeptVersion.Metadata(KeptVersion.Metadata.VERSION, number, design));
                 Files.move(draft, folder);
             } finally {
                 Folders.delete(draft);
@@ -124,14 +129,13 @@ public final class Snapshot {
         return new KeptVersion(name, folder.resolve(files.getFirst().fileName()), number);
     }
 
-    private void write(Path folder, int number) throws IOException {
+    private void write(Path folder, KeptVersion.Metadata metadata) throws IOException {
         Map<Path, Path> copies = placesIn(folder);
         for (NodeSource file : files) {
             Path original = absolute(file.file());
             TextFiles.write(copies.get(original), relocated(file.text(), original, copies));
         }
         TextFiles.makeExecutable(folder.resolve(files.getFirst().fileName()));
-        var metadata = new KeptVersion.Metadata(KeptVersion.Metadata.VERSION, number);
         TextFiles.write(folder.resolve(KeptVersion.METADATA_FILE), Json.MAPPER.writeValueAsString(metadata) + "\n");
     }
 

@@ -10,10 +10,8 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.MalformedInputException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,8 +42,6 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
     private static final String KNOWS_NOTHING_YET = "\n"
             + "    id(), nodes(), peers(), random() and now() are not available in a constructor. Use them in"
             + " whenInitialised(), every() or a handler.";
-
-    private static final long MAX_COMPANION_BYTES = 16 << 20;
 
     /** Classes that are used again keep their JIT-compiled code and Jackson's readers and writers. */
     private static final SourceCache<Nodes> LOADED = new SourceCache<>(64);
@@ -110,12 +106,7 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
 
     /** The other sources that this one names, and those that they name in turn, apart from the kernel and the stores' clients. */
     public List<NodeSource> companions() throws SourceProblem {
-        if (compiled.isPresent()) {
-            return compiled.get().sources().stream().skip(1).toList();
-        }
-        var found = new LinkedHashMap<Path, NodeSource>();
-        addWithCompanions(found);
-        return found.values().stream().skip(1).toList();
+        return withCompanions().stream().skip(1).toList();
     }
 
     public String fileName() {
@@ -124,62 +115,15 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
 
     /** Returns this source and its companions, without the solutions and parts that the course gives to build on. */
     public List<NodeSource> ownFiles() throws SourceProblem {
-        return Stream.concat(Stream.of(this), companions().stream().filter(companion -> !companion.isGiven()))
-                .toList();
+        return NodeFiles.of(this).own();
     }
 
     public boolean hasGivenCode() throws SourceProblem {
-        return companions().stream().anyMatch(NodeSource::isGiven);
-    }
-
-    private boolean isGiven() {
-        Path folder = file.toAbsolutePath().normalize().getParent();
-        return Stream.of(GIVEN_FOLDER, "challenges", "challenges/raft", "challenges/shards")
-                .anyMatch(folder::endsWith);
+        return NodeFiles.of(this).hasGivenCode();
     }
 
     List<NodeSource> withCompanions() throws SourceProblem {
-        return Stream.concat(Stream.of(this), companions().stream()).toList();
-    }
-
-    private void addWithCompanions(Map<Path, NodeSource> found) throws SourceProblem {
-        if (found.putIfAbsent(file.toAbsolutePath().normalize(), this) != null) return; // two may name each other
-        for (String pattern : header().sources()) {
-            if (!pattern.matches(".*(^|/)shared/(node|kv)/.*")) {
-                companion(pattern).addWithCompanions(found);
-            }
-        }
-    }
-
-    private NodeSource companion(String pattern) throws SourceProblem {
-        try {
-            return read(sibling(pattern));
-        } catch (SourceProblem e) {
-            throw new SourceProblem(
-                    file + ":" + header().lineOf(pattern) + ": //SOURCES " + pattern + ": " + e.getMessage());
-        }
-    }
-
-    /** Whether this word of a {@code //SOURCES} line is a web address instead of a path. */
-    static boolean isAddress(String reference) {
-        return reference.matches("https?://.*");
-    }
-
-    private Path sibling(String pattern) throws SourceProblem {
-        if (isAddress(pattern)) {
-            throw new SourceProblem("the judge downloads nothing; save this file, and name it by its path");
-        }
-        if (pattern.contains("*")) throw new SourceProblem("the judge does not expand wildcards; name each file");
-        try {
-            var sibling = file.resolveSibling(pattern);
-            boolean isSpecial = Files.exists(sibling) && !Files.isRegularFile(sibling) && !Files.isDirectory(sibling);
-            if (isSpecial || sibling.toFile().length() > MAX_COMPANION_BYTES) {
-                throw new SourceProblem("a source must be a regular file of at most 16 MB");
-            }
-            return sibling;
-        } catch (InvalidPathException e) {
-            throw new SourceProblem("this is not a valid path");
-        }
+        return NodeFiles.of(this).all();
     }
 
     /**

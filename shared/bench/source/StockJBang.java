@@ -86,16 +86,17 @@ final class StockJBang {
 
     /** An address is taken on trust, because the judge downloads nothing. */
     private static boolean isReachable(NodeSource source, String pattern) {
-        if (NodeSource.isAddress(pattern)) {
+        if (NodeFiles.isAddress(pattern)) {
             return !pattern.contains("*");
         }
-        return Files.exists(source.file().resolveSibling(pattern.replaceFirst("/\\*+\\.java$", "")));
+        return NodeFiles.isKernelLeftBehind(source, pattern)
+                || Files.exists(source.file().resolveSibling(pattern.replaceFirst("/\\*+\\.java$", "")));
     }
 
     /** A node that names the kernel by its address needs the other part from the same place. */
     private static Optional<String> missingAddress(NodeSource source, String part) {
         return source.header().sources().stream()
-                .filter(path -> NodeSource.isAddress(path) && path.endsWith("/node/package-info.java"))
+                .filter(path -> NodeFiles.isAddress(path) && path.endsWith("/node/package-info.java"))
                 .findFirst()
                 .map(kernel -> source.file() + " needs the line //SOURCES "
                         + kernel.replace("/node/package-info", "/" + part + "/package-info"));
