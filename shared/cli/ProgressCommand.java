@@ -18,12 +18,12 @@ import picocli.CommandLine.Parameters;
 import workshop.AssignmentPreview;
 import workshop.GradeSheet;
 import workshop.ProgressTable;
-import workshop.PublishedFiles;
 import workshop.Recovery;
 import workshop.Verifier;
 import workshop.Workspace;
 import workshop.WorkspaceReport;
 import workshop.exercise.Catalog;
+import workshop.grading.Grading;
 
 /** Shows how far one learner, or a whole class, has come. */
 @Command(
@@ -44,7 +44,8 @@ final class ProgressCommand extends Verb {
 
     @Parameters(
             paramLabel = "DIR",
-            description = "Workspaces, or projects in which watch --bin ran. They are only read. Default: your own.")
+            description = "Workspaces, or projects in which watch --bin ran. They are only read. With --verify, also zips, and"
+ + " the download of Moodle, Canvas or GitHub Classroom. Default: your own.")
     private List<Path> folders = List.of();
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
@@ -73,7 +74,8 @@ final class ProgressCommand extends Verb {
     @Option(
             names = "--csv",
             paramLabel = "OUT",
-            description = "With --verify: write each learner's points, failures and replay commands to this file.")
+            description = "With --verify: write each learner's points, failures and replay commands to this file,"
+ + " and a page of feedback for each into a folder beside it.")
     private Path csv;
 
     @Option(
@@ -86,15 +88,15 @@ final class ProgressCommand extends Verb {
     public Integer call() throws SourceProblem {
         requireCompatibleOptions();
         Catalog course = Catalog.read(Repository.root());
-        Mode mode = verify || designs ? Mode.VERIFICATION : Mode.EXERCISE;
-        try (var judge = new WarmVerifier(mode, firstSeed == null ? 1 : firstSeed)) {
+        Mode mode = designs ? Mode.VERIFICATION : Mode.EXERCISE;
+        try (var judge = new WarmVerifier(mode, seed())) {
             if (designs) {
                 new AssignmentPreview(Repository.root(), course.withAssignment(assignment), judge, this::print).print();
                 return ExitCodes.PASS;
             }
             List<Path> chosen = folders.isEmpty() ? List.of(ownWorkspace(course, judge)) : folders;
             Catalog catalog = catalog(course, chosen);
-            return show(reports(chosen, catalog, judge), catalog);
+            return show(verify ? grade(chosen, catalog) : recorded(chosen, catalog), catalog);
         }
     }
 
@@ -135,21 +137,38 @@ final class ProgressCommand extends Verb {
         return hasError ? ExitCodes.NO_INPUT : ExitCodes.PASS;
     }
 
-    /** The sheet is saved after each workspace, so an interruption keeps the finished rows. */
-    private List<WorkspaceReport> reports(List<Path> chosen, Catalog catalog, Verifier judge) {
+    /** The sheet is saved after each learner, so an interruption keeps the finished rows. */
+    private List<WorkspaceReport> grade(List<Path> chosen, Catalog catalog) {
         var sheet = new Output("--csv", csv);
-        var published = new PublishedFiles(Repository.root(), catalog);
         var reports = new ArrayList<WorkspaceReport>();
         Output.Content grades =
                 stream -> Output.text(GradeSheet.of(reports, catalog.ids())).writeTo(stream);
-        for (Path folder : chosen) {
-            String position = (reports.size() + 1) + "/" + chosen.size();
-            var grader = new WorkspaceReport.Grader(announcing(judge, position), published);
-            reports.add(WorkspaceReport.of(folder, catalog, verify ? Optional.of(grader) : Optional.empty()));
+        Optional<Path> feedback = feedbackFolder();
+        new Grading(catalog, seed(), feedback, line -> err().println(Excerpt.line(line))).grade(chosen, report -> {
+            reports.add(report);
             sheet.writeSoFar(grades);
-        }
+        });
         sheet.write(grades);
+        feedback.ifPresent(folder -> err().println(Excerpt.line("Each learner's feedback is in " + folder)));
         return reports;
+    }
+
+    /** Returns {@code grades-feedback} for {@code grades.csv}, and nothing for a stream such as {@code /dev/stdout}. */
+    private Optional<Path> feedbackFolder() {
+        return Optional.ofNullable(csv)
+                .filter(file -> !file.toAbsolutePath().toString().matches("/(dev/(std|fd/|null)|proc/).*"))
+                .map(file -> file.resolveSibling(
+                        String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "") + "-feedback"));
+    }
+
+    private long seed() {
+        return firstSeed == null ? 1 : firstSeed;
+    }
+
+    private static List<WorkspaceReport> recorded(List<Path> chosen, Catalog catalog) {
+        return chosen.stream()
+                .map(folder -> WorkspaceReport.of(folder, catalog, Optional.empty()))
+                .toList();
     }
 
     /** Only the learner's own progress file is rebuilt, because that writes to the folder and runs its code. */
@@ -169,13 +188,5 @@ final class ProgressCommand extends Verb {
     private void mentionJavaWorkspace(Workspace workspace) {
         var command = Repository.launcher() + " progress " + Shell.quoted(workspace.name());
         err().println(Excerpt.escaped("This is the progress of watch --bin. For your Java workspace, run: " + command));
-    }
-
-    /** Judging a class takes minutes, so say which file is being judged. */
-    private Verifier announcing(Verifier verifier, String position) {
-        return (exercise, source) -> {
-            err().println(Excerpt.line("[" + position + "] judging " + source.file()));
-            return verifier.judge(exercise, source);
-        };
     }
 }

@@ -28,7 +28,7 @@ public final class ExerciseSource {
      * Returns {@code Stage3c} for the exercise {@code 3c}, and {@code Stage3cBug} for {@code 3c-bug}. The file is named
      * after this class, because Eclipse ignores a source file whose name is not a Java identifier.
      */
-    static String className(Exercise exercise) {
+    public static String className(Exercise exercise) {
         var words = exercise.id().split("-");
         var name = new StringBuilder("Stage").append(words[0]);
         for (int i = 1; i < words.length; i++) {

@@ -28,6 +28,8 @@ public final class GradeSheet {
             EXERCISE_COLUMNS.forEach(column -> header.add(id + " " + column));
         }
         header.add("format_version");
+        header.add("name");
+        exerciseIds.forEach(id -> header.add(id + " points"));
         var sheet = new StringBuilder(BYTE_ORDER_MARK);
         sheet.append(line(header.stream().map(GradeSheet::quoted).toList()));
         reports.forEach(report -> sheet.append(line(cells(report, exerciseIds))));
@@ -43,16 +45,22 @@ public final class GradeSheet {
         cells.add(report.canBeGraded() ? String.valueOf(report.maxPoints()) : "");
         cells.add(text(problem.orElse("")));
         for (String id : exerciseIds) {
-            Optional<Row> row = report.exercises().stream()
-                    .filter(each -> each.id().equals(id))
-                    .findFirst();
+            Optional<Row> row = row(report, id);
             cells.add(text(row.map(Row::status).map(Status::word).orElse("")));
             cells.add(text(row.flatMap(Row::sameAs).orElse("")));
             cells.add(text(row.flatMap(Row::reason).orElse("")));
             cells.add(text(row.flatMap(Row::replay).orElse("")));
         }
         cells.add(VERSION);
+        cells.add(text(report.name()));
+        for (String id : exerciseIds) {
+            cells.add(row(report, id).filter(_ -> report.canBeGraded()).map(row -> String.valueOf(row.points())).orElse(""));
+        }
         return cells;
+    }
+
+    private static Optional<Row> row(WorkspaceReport report, String id) {
+        return report.exercises().stream().filter(row -> row.id().equals(id)).findFirst();
     }
 
     private static String text(String value) {

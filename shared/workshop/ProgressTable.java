@@ -116,7 +116,7 @@ public final class ProgressTable {
         for (var row : report.exercises()) {
             if (row.status() == Status.FAILED) {
                 var verb = row.recordedAsPassed() ? " is recorded as passed, but fails: " : " fails: ";
-                remarks.add(Excerpt.line(row.id() + verb + summary(row.reason().orElse(""))));
+                remarks.add(Excerpt.line(row.id() + verb + row.reason().orElse("")));
             }
             row.replay().ifPresent(command -> remarks.add(row.id() + " replay: " + command));
             if (row.passedOtherTerms() && row.status() != Status.PASSED) {
@@ -125,15 +125,6 @@ public final class ProgressTable {
             row.sameAs().ifPresent(file -> remarks.add(row.id() + " has the same code as " + file));
         }
         return remarks;
-    }
-
-    /** Returns the first line, and the second too if the first only introduces it. */
-    private static String summary(String reason) {
-        List<String> lines = reason.lines().map(String::strip).limit(2).toList();
-        if (lines.isEmpty()) {
-            return "";
-        }
-        return lines.getFirst().endsWith(":") ? String.join(" ", lines) : lines.getFirst();
     }
 
     private void printAligned(List<List<String>> lines, String gap) {

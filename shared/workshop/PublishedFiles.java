@@ -27,7 +27,7 @@ public final class PublishedFiles {
     }
 
     /** Returns the name of the published file that has the same code. That does not say who wrote either. */
-    Optional<String> sameAs(Path file, Stage stage) {
+    synchronized Optional<String> sameAs(Path file, Stage stage) {
         return code(file).map(namesByStage.computeIfAbsent(stage, this::index)::get);
     }
 

@@ -17,17 +17,24 @@ import workshop.exercise.Exercise;
 /**
  * One learner's progress, as {@code progress} prints it. Making a report never changes the workspace.
  *
+ * @param name the learner's, as far as the folder's name shows it
  * @param error why the folder could not be read; there are then no exercises
  * @param warning why the report may be incomplete
  */
 public record WorkspaceReport(
         String folder,
+        String name,
         Optional<String> error,
         Optional<String> warning,
         Optional<String> current,
         List<Row> exercises) {
     private static final String NOT_VERIFIED = "not verified, because --verify judges only Java workspaces. These"
             + " verdicts are the ones that watch --bin recorded.";
+
+    WorkspaceReport(
+            String folder, Optional<String> error, Optional<String> warning, Optional<String> current, List<Row> exercises) {
+        this(folder, PlatformName.learnerIn(folder), error, warning, current, exercises);
+    }
 
     /**
      * One exercise.
@@ -40,6 +47,7 @@ public record WorkspaceReport(
      * @param passedOtherTerms whether the progress file has a pass of this code under other options or limits
      * @param replay the command that repeats the failure, if the file was judged for this report
      * @param sameAs the published file with the same code, if the file was judged for this report
+     * @param points what the file has earned
      */
     public record Row(
             String id,
@@ -54,11 +62,11 @@ public record WorkspaceReport(
             int maxPoints,
             boolean passedOtherTerms,
             Optional<String> replay,
-            Optional<String> sameAs) {
+            Optional<String> sameAs,
+            int points) {
 
-        @JsonProperty
-        public int points() {
-            return status == Status.PASSED ? maxPoints : 0;
+        public Row graded(int newPoints, Optional<String> newReason, Optional<String> newReplay) {
+            return new Row(id, title, status, recordedAsPassed, hintsShown, solutionSeen, anomaly, newReason, figures, maxPoints, passedOtherTerms, newReplay, sameAs, newPoints);
         }
 
         private Row judged(Verification verification, Optional<String> original) {
@@ -77,7 +85,8 @@ public record WorkspaceReport(
                     maxPoints,
                     passedOtherTerms,
                     failure.map(Rejected::replay),
-                    original);
+                    original,
+ failure.isPresent() ? 0 : maxPoints);
         }
     }
 
@@ -100,13 +109,20 @@ public record WorkspaceReport(
         }
     }
 
+    /** Reports on a project of {@code watch --bin} that was to be verified. */
+    public static WorkspaceReport unverified(Path folder, Catalog catalog) {
+        WorkspaceReport recorded = of(folder, catalog, Optional.empty());
+        Optional<String> warning = recorded.error.isPresent() ? Optional.empty() : Optional.of(NOT_VERIFIED);
+        return new WorkspaceReport(recorded.folder, recorded.error, warning, recorded.current, recorded.exercises);
+    }
+
     private static WorkspaceReport of(String name, Workspace workspace, Optional<Grader> grader) {
         var progress = workspace.progress();
         var rows = new ArrayList<Row>();
         for (var exercise : workspace.catalog().exercises()) {
             var row = recorded(workspace, exercise, progress);
             boolean needsJudging = workspace.isEdited(exercise) || row.recordedAsPassed();
-            if (grader.isPresent() && needsJudging && !workspace.isForProgram()) {
+            if (grader.isPresent() && needsJudging) {
                 Path file = workspace.file(exercise);
                 row = row.judged(
                         Verification.of(exercise, file, grader.get().verifier()),
@@ -130,11 +146,11 @@ public record WorkspaceReport(
         return exercises.stream().mapToLong(Row::points).sum();
     }
 
-    boolean canBeGraded() {
+    public boolean canBeGraded() {
         return error.isEmpty() && !warning.equals(Optional.of(NOT_VERIFIED));
     }
 
-    long maxPoints() {
+    public long maxPoints() {
         return exercises.stream().mapToLong(Row::maxPoints).sum();
     }
 
@@ -168,7 +184,8 @@ public record WorkspaceReport(
                 exercise.points(),
                 workspace.passedOtherTerms(exercise, progress),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+ hasPassed ? exercise.points() : 0);
     }
 
     private static Optional<String> warning(Workspace workspace, boolean verify) {
@@ -176,7 +193,7 @@ public record WorkspaceReport(
             return Optional.of("its copy of an assignment was ignored. To use yours, add --assignment FILE.");
         }
         if (verify) {
-            return workspace.isForProgram() ? Optional.of(NOT_VERIFIED) : Optional.empty();
+            return Optional.empty();
         }
         var advice = ", so passes may be missing here. "
                 + (workspace.isForProgram()

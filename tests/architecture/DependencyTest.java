@@ -290,6 +290,7 @@ class DependencyTest {
                 "bench.run"),
         BROKER_JUDGE("brokercheck", "bench..", "sim..", "node"),
         WORKSHOP("workshop", "score", "workshop.judge", "workshop.exercise", "bench..", "sim..", "node"),
+        GRADING("workshop.grading", "workshop", "workshop.exercise", "workshop.judge", "bench.."),
         SOAK("tools.soak", "workshop", "workshop.exercise", "bench..", "sim..", "node"),
         WORKSHOP_JUDGE("workshop.judge", "score", "workshop.exercise", "bench..", "sim..", "node"),
         WATCH("workshop.watch", "score", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),

@@ -79,6 +79,22 @@ class NotebookTest {
     }
 
     @Test
+    @FullRun
+    void aCopyOfTheCoursesDesignIsNotMyResult() throws IOException {
+        Check.line("solution 1-solution --workspace", workspace).exitsWith(0);
+        refresh().exitsWith(0);
+
+        assertContains(read("notebook/1.adoc"), "(the course's 1-solution)");
+        assertContains(read("README.adoc"), "|first");
+
+        String copy = "versions/1/solution/Stage1.java";
+        write(copy, read(copy) + "class Mine {}\n");
+        refresh().exitsWith(0);
+
+        assertContains(read("notebook/1.adoc"), "(based on the course's 1-solution)");
+    }
+
+    @Test
     void aRefreshMeasuresOnlyWhatChangedAndKeepsTheProse() throws IOException {
         write("README.md", "# Mine\n");
         refresh().passesWith("1 measured, 0 unchanged");

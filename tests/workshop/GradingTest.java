@@ -51,7 +51,7 @@ class GradingTest {
         var report = new WorkspaceReport(name, Optional.of("gone"), Optional.empty(), Optional.empty(), List.of());
 
         assertEquals(
-                cell + ",,,\"gone\",1",
+                cell + ",,,\"gone\",1," + cell.replace("../", ""),
                 GradeSheet.of(List.of(report), List.of()).lines().toList().getLast());
     }
 

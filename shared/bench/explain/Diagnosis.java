@@ -67,7 +67,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
         return !finding.cause().equals(Optional.of(Cause.LOOP))
                 && run.graph()
                         .recording()
-                        .filter(recording -> !recording.hasGivenCode())
+                        .filter(recording -> !recording.omitsGivenCode())
                         .isPresent();
     }
 

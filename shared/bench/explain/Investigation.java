@@ -262,12 +262,17 @@ public final class Investigation {
 
     /** Probes can slow a busy handler down until it is taken for an endless loop. Then the run does without them. */
     private TracedRun trace(Failure failure, String type) throws SourceProblem {
-        TracedRun probed = record(failure, newTrace(failure));
+        Optional<TracedRun> complete = traceWithGivenCode(failure, type);
+        if (complete.isPresent()) {
+            return complete.get();
+        }
+        TracedRun probed = record(failure, newTrace(failure), false);
         if ((isLong(failure) || !probed.trace().looksIntoNodes())
                 && Symptom.isBrokenInvariant(failure.outcome().gravest())) {
             probed = record(
                     failure,
-                    Trace.withLinesFrom(probed.trace().events().getLast().timeNanos() - DETAILED_END_NANOS));
+                    Trace.withLinesFrom(probed.trace().events().getLast().timeNanos() - DETAILED_END_NANOS),
+                    false);
         }
         if (isAlike(failure.outcome(), probed.outcome(), type)) {
             return probed;
@@ -280,6 +285,16 @@ public final class Investigation {
         throw new Unrepeatable();
     }
 
+    /** Returns nothing if there is no given code, or if its steps do not fit into a recording. */
+    private Optional<TracedRun> traceWithGivenCode(Failure failure, String type) throws SourceProblem {
+        if (!replays.source().hasGivenCode() || isLong(failure)) {
+            return Optional.empty();
+        }
+        return Optional.of(record(failure, new Trace(), true))
+                .filter(run -> run.recording().flatMap(Recording::problem).isEmpty())
+                .filter(run -> run.trace().looksIntoNodes() && isAlike(failure.outcome(), run.outcome(), type));
+    }
+
     private boolean isLong(Failure failure) throws SourceProblem {
         return replays.source().hasGivenCode() && failure.outcome().stats().allMessages() > MAX_DETAILED_MESSAGES;
     }
@@ -288,8 +303,8 @@ public final class Investigation {
         return isLong(failure) ? Trace.withLinesFrom(Long.MAX_VALUE) : new Trace();
     }
 
-    private TracedRun record(Failure failure, Trace trace) throws SourceProblem {
-        try (Recording recording = replays.record(trace)) {
+    private TracedRun record(Failure failure, Trace trace, boolean recordsGivenCode) throws SourceProblem {
+        try (Recording recording = replays.record(trace, recordsGivenCode)) {
             return new TracedRun(
                     replays.runProbed(failure.trial(), failure.seed(), trace), trace, Optional.of(recording));
         }

@@ -64,7 +64,7 @@ final class StallReplay {
 
     /** Returns nothing if the replay went differently, for example because the probes made a busy handler too slow. */
     private Optional<EventGraph> run(Failure failure, Replays replays) throws SourceProblem {
-        recording = replays.record(trace);
+        recording = replays.record(trace, false);
         trace.subscribe(
                 event -> witness.ifPresentOrElse(operation -> awaitFailure(operation, event), () -> awaitFlood(event)));
         try {

@@ -1,5 +1,6 @@
 package bench.slice;
 
+import bench.source.NodeFiles;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
@@ -23,7 +24,6 @@ import sim.event.Trace;
 
 /**
  * A node's classes, instrumented so that a run of them can be recorded. It serves one run at a time.
- * Code that the course gave counts as a library.
  */
 public final class RecordedProgram {
     private static final AtomicInteger PROGRAMS = new AtomicInteger();
@@ -33,14 +33,20 @@ public final class RecordedProgram {
     private final Set<String> sendingCalls = new HashSet<>(Set.of("send()"));
     private final String mainFile;
     private final List<String> ownFiles;
-    private final boolean hasGivenCode;
+    private final boolean omitsGivenCode;
     private Nodes nodes;
     private boolean isInstrumented = true;
 
     public RecordedProgram(NodeSource source) throws SourceProblem {
+        this(source, true);
+    }
+
+    /** @param recordsGivenCode false to treat the course's code as a library, which leaves room for a longer run */
+    public RecordedProgram(NodeSource source, boolean recordsGivenCode) throws SourceProblem {
         mainFile = source.fileName();
-        ownFiles = source.ownFiles().stream().map(NodeSource::fileName).toList();
-        hasGivenCode = source.hasGivenCode();
+        NodeFiles files = NodeFiles.of(source);
+        ownFiles = files.own().stream().map(NodeSource::fileName).toList();
+        omitsGivenCode = !recordsGivenCode && files.hasGivenCode();
         try {
             nodes = source.loadProbed(this::instrument);
         } catch (IllegalArgumentException | LinkageError _) {
@@ -73,8 +79,8 @@ public final class RecordedProgram {
         return mainFile;
     }
 
-    boolean hasGivenCode() {
-        return hasGivenCode;
+    boolean omitsGivenCode() {
+        return omitsGivenCode;
     }
 
     boolean sends(String call) {
@@ -92,7 +98,7 @@ public final class RecordedProgram {
     }
 
     private CodeTransform instrument(String file, CodeModel code) {
-        if (hasGivenCode && !ownFiles.contains(file) || isGenerated(code)) {
+        if (omitsGivenCode && !ownFiles.contains(file) || isGenerated(code)) {
             if (code.elementStream()
                     .anyMatch(element -> element instanceof InvokeInstruction call
                             && call.name().equalsString("send"))) {

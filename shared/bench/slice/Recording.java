@@ -94,9 +94,9 @@ public final class Recording implements AutoCloseable {
         return program.mainFile();
     }
 
-    /** Whether the node builds on given code, whose steps are not recorded. */
-    public boolean hasGivenCode() {
-        return program.hasGivenCode();
+    /** Whether the node builds on given code whose steps this recording leaves out. */
+    public boolean omitsGivenCode() {
+        return program.omitsGivenCode();
     }
 
     /** Whether a call is {@code send()}, or goes to a given method that has such a call. */
@@ -135,7 +135,7 @@ public final class Recording implements AutoCloseable {
     }
 
     private boolean takeChange() {
-        boolean hasChanged = heap.hasStateChanged || isPartial() || hasGivenCode();
+        boolean hasChanged = heap.hasStateChanged || isPartial() || omitsGivenCode();
         heap.hasStateChanged = false;
         return hasChanged;
     }

@@ -80,7 +80,9 @@ public final class NodeFiles {
     /** Whether the path names a workspace's kernel, from a {@code src} folder that was handed in without it. */
     static boolean isKernelLeftBehind(NodeSource file, String path) {
         Path folder = absolute(file.file()).getParent();
-        return folder.endsWith("src") && path.startsWith("../shared/") && Files.notExists(folder.resolveSibling("shared"));
+        return folder.endsWith("src")
+                && path.startsWith("../shared/")
+                && Files.notExists(folder.resolveSibling("shared"));
     }
 
     private Origin origin(Path file) {

@@ -19,6 +19,7 @@ import score.Limit;
  * @param options options of {@code check} that are added to the stage's runs, such as {@code --faults crash}
  * @param limits what the first of those runs may cost
  * @param points what a pass is worth
+ * @param pointsIfCorrect what a correct node that misses a limit is worth
  * @param starter the file that the learner begins with
  * @param solution a file that passes in the starter's place. An instructor may name one and withhold it.
  * @param task plain text, already wrapped for a terminal
@@ -35,6 +36,7 @@ public record Exercise(
         List<String> options,
         List<Limit> limits,
         int points,
+        int pointsIfCorrect,
         Path starter,
         Optional<Path> solution,
         String task,
@@ -82,7 +84,7 @@ public record Exercise(
 
     Exercise worth(int newPoints) {
         return new Exercise(
-                id, kind, title, summary, stage, options, limits, newPoints, starter, solution, task, hints, continues,
+                id, kind, title, summary, stage, options, limits, newPoints, pointsIfCorrect, starter, solution, task, hints, continues,
                 anomaly);
     }
 

@@ -27,6 +27,7 @@ final class ExerciseFile {
             "options",
             "limits",
             "points",
+            "points_if_correct",
             "starter",
             "solution",
             "hints",
@@ -123,12 +124,25 @@ final class ExerciseFile {
                         .map(table -> limits(table, trials(stage, options).getFirst()))
                         .orElse(List.of()),
                 points,
+                pointsIfCorrect(entry, points),
                 lendsStarter.map(Exercise::starter).orElseGet(() -> node(entry, "starter")),
                 solution(entry, id, stage),
                 task,
                 entry.texts("hints"),
                 continues(entry).or(() -> lendsStarter.map(Exercise::id)),
                 entry.text("anomaly").orElse(""));
+    }
+
+    private static int pointsIfCorrect(TomlTable entry, int points) {
+        String key = "points_if_correct";
+        int partial = entry.count(key).orElse(0);
+        if (partial > 0 && entry.table("limits").isEmpty()) {
+            throw entry.mistake(key, key + " is for a node that misses a limit. Add limits, or remove this line.");
+        }
+        if (partial > points) {
+            throw entry.mistake(key, key + " is more than the " + points + " of a pass. Lower it, or raise points.");
+        }
+        return partial;
     }
 
     private Exercise.Kind kind(String id, Stage stage) {

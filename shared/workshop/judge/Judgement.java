@@ -4,6 +4,8 @@ import bench.check.Plan;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import score.Figure;
 import score.Samples;
 
@@ -76,6 +78,15 @@ public sealed interface Judgement {
             case NotRunnable notRunnable -> notRunnable.message();
             case Aborted aborted -> aborted.message();
         };
-        return text.lines().findFirst().orElse("");
+        return firstStatement(text, this instanceof NotRunnable);
+    }
+
+    /** A line that ends in a colon goes on to the end of its paragraph, and a compiler's message to its last indented line. */
+    private static String firstStatement(String text, boolean isFromCompiler) {
+        String first = text.lines().findFirst().orElse("");
+        Stream<String> rest = text.lines()
+                .skip(1)
+                .takeWhile(line -> first.endsWith(":") ? !line.isBlank() : isFromCompiler && line.startsWith(" "));
+        return Stream.concat(Stream.of(first), rest.map(String::strip)).collect(Collectors.joining(" "));
     }
 }

@@ -41,6 +41,10 @@ public record Submission(
         return new Submission(stage, options, limits, file, text, mode, seed);
     }
 
+    public Submission withoutLimits() {
+        return new Submission(stage, options, List.of(), file, text, mode, firstSeed);
+    }
+
     NodeSource source() {
         return new NodeSource(Path.of(file), text);
     }

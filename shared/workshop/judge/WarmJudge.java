@@ -52,6 +52,8 @@ public final class WarmJudge implements AutoCloseable {
     private final ScheduledExecutorService inspector = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("judge-inspector").factory());
 
+    private final Path directory;
+
     // Each of these is null while there is none.
     private WorkerProcess worker;
     private Job running;
@@ -117,7 +119,16 @@ public final class WarmJudge implements AutoCloseable {
         }
     }
 
+    /** A verdict, and the lines that explain it if it is a failure and they were asked for. */
+    public record Result(Judgement judgement, List<String> explanation) {}
+
     public WarmJudge() {
+        this(Path.of(""));
+    }
+
+    /** @param directory the worker's working directory, which the paths of submissions are relative to */
+    public WarmJudge(Path directory) {
+        this.directory = directory;
         WorkerProcess.requireStartable();
         inspector.scheduleWithFixedDelay(this::inspect, 0, INSPECTION_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -131,6 +142,21 @@ public final class WarmJudge implements AutoCloseable {
             }
         });
         return verdict.join();
+    }
+
+    /** Like {@link #judge(Submission)}, but also waits for the explanation of a failure if {@code explains}. */
+    public Result judge(Submission submission, boolean explains) {
+        var verdict = new CompletableFuture<Judgement>();
+        var explanation = new CompletableFuture<List<String>>();
+        submit(submission, explains, event -> {
+            switch (event) {
+                case JudgeEvent.Judged(Judgement judgement) -> verdict.complete(judgement);
+                case JudgeEvent.Explained explained -> explanation.complete(explained.lines());
+                case JudgeEvent.Finished _ -> explanation.complete(List.of());
+                default -> {}
+            }
+        });
+        return new Result(verdict.join(), explanation.join());
     }
 
     /**
@@ -206,7 +232,7 @@ public final class WarmJudge implements AutoCloseable {
         waiting = null;
         if (worker == null) {
             try {
-                worker = WorkerProcess.start(new Replies());
+                worker = WorkerProcess.start(directory, new Replies());
             } catch (IOException e) {
                 job.finish("The judge's process cannot be started: " + e.getMessage());
                 return;

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import bench.process.Children;
 import bench.process.JvmCommand;
 import bench.process.TrialStart;
+import bench.support.Repository;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +36,9 @@ final class WorkerProcess {
         this.requests = new PrintWriter(process.outputWriter(UTF_8), true);
     }
 
-    static WorkerProcess start(Listener listener) throws IOException {
-        var worker = new WorkerProcess(Children.start(new ProcessBuilder(command()).redirectErrorStream(true)));
+    static WorkerProcess start(Path directory, Listener listener) throws IOException {
+        var builder = new ProcessBuilder(command()).directory(directory.toAbsolutePath().toFile());
+        var worker = new WorkerProcess(Children.start(builder.redirectErrorStream(true)));
         Thread.ofPlatform().daemon().name("judge-replies").start(() -> worker.readReplies(listener));
         return worker;
     }
@@ -49,7 +52,9 @@ final class WorkerProcess {
     private static List<String> command() {
         long maxHeapBytes =
                 Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory());
-        return JvmCommand.likeThisOne(JudgeWorker.class, List.of("-Xmx" + (maxHeapBytes >> 20) + "m"));
+        // In another working directory, the worker might not find the course by itself.
+        String root = "-Dbench.root=" + Repository.root().toAbsolutePath();
+        return JvmCommand.likeThisOne(JudgeWorker.class, List.of("-Xmx" + (maxHeapBytes >> 20) + "m", root));
     }
 
     private void readReplies(Listener listener) {

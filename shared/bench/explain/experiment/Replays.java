@@ -66,8 +66,8 @@ public final class Replays {
     }
 
     /** Records the next run of {@link #runProbed}, which must use the same trace. */
-    public Recording record(Trace trace) throws SourceProblem {
-        var program = new RecordedProgram(source);
+    public Recording record(Trace trace, boolean recordsGivenCode) throws SourceProblem {
+        var program = new RecordedProgram(source, recordsGivenCode);
         probedNodes = program.nodes();
         return program.record(trace);
     }

@@ -18,7 +18,7 @@ record StateNote(String text, List<Step> changes) {
 
     static Optional<StateNote> of(Step read, StepWords words) {
         // Given code changes state without a record, so no note on its history would be reliable.
-        if (words.graph().recording().orElseThrow().hasGivenCode()
+        if (words.graph().recording().orElseThrow().omitsGivenCode()
                 || words.graph().recording().orElseThrow().isPartial()
                 || !read.touchesState()
                 || read.isChange()

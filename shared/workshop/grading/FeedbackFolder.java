@@ -1,0 +1,64 @@
+package workshop.grading;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import bench.source.NodeFiles;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import workshop.TextFiles;
+
+/** Where one learner's feedback goes: their page, and the files that replay commands need. */
+record FeedbackFolder(Path path) {
+    private static final int MAX_NAME_LENGTH = 60;
+
+    /** Returns a folder for each submission, named like it. Names stay distinct where file systems ignore case. */
+    static List<FeedbackFolder> allIn(Path parent, List<Downloads.HandIn> handIns) {
+        Set<String> taken = new HashSet<>();
+        return handIns.stream()
+                .map(handIn -> new FeedbackFolder(parent.resolve(claimName(handIn, taken))))
+                .toList();
+    }
+
+    private static String claimName(Downloads.HandIn handIn, Set<String> taken) {
+        String plain = handIn.folder()
+                .replaceAll("(?i).*[/\\\\]|\\.zip$|_assignsubmission.*", "")
+                .replaceAll("[^\\p{L}\\d_-]+", "-");
+        if (!UTF_8.name().equals(System.getProperty("sun.jnu.encoding"))) {
+            plain = plain.replaceAll("\\P{ASCII}", "-");
+        }
+        String stem = plain.matches("-*") ? "learner" : plain.substring(0, Math.min(plain.length(), MAX_NAME_LENGTH));
+        String name = stem;
+        for (int number = 2; taken.contains(name.toLowerCase(Locale.ROOT)); number++) {
+            name = stem + "-" + number;
+        }
+        taken.add(name.toLowerCase(Locale.ROOT));
+        return name;
+    }
+
+    void write(FeedbackPage page) {
+        TextFiles.update(path.resolve("feedback.html"), page.html().getBytes(UTF_8));
+    }
+
+    /** Keeps a node of the working copy with its helpers, and returns where its file now is. */
+    Path keep(Path copy, Path file) {
+        try {
+            NodeSource node = NodeSource.read(copy.resolve(file));
+            keep(copy, node);
+            NodeFiles.inSubmission(node, copy).all().forEach(each -> keep(copy, each));
+        } catch (SourceProblem _) {
+            // The row's failure says which file cannot be read.
+        }
+        return path.resolve(file);
+    }
+
+    private void keep(Path copy, NodeSource file) {
+        TextFiles.update(
+                path.resolve(copy.relativize(file.file().normalize())),
+                file.text().getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,115 @@
+package workshop.grading;
+
+import bench.check.CheckRequest.Mode;
+import bench.explain.Obstacles;
+import bench.source.NodeFiles;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.Shell;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import workshop.Verifier;
+import workshop.exercise.Exercise;
+import workshop.judge.Judgement;
+import workshop.judge.Submission;
+import workshop.judge.WarmJudge;
+
+/** Judges one learner's exercises in a JVM that nobody else's code runs in. Its working directory is their copy. */
+final class LearnerGrader implements Verifier, AutoCloseable {
+    private final Path folder;
+    private final long firstSeed;
+    private final boolean explains;
+    private final WarmJudge judge;
+    private final Map<String, List<String>> failures = new HashMap<>();
+    private final Set<String> missingOnlyLimits = new HashSet<>();
+
+    LearnerGrader(Path folder, long firstSeed, boolean explains) {
+        this.folder = folder;
+        this.firstSeed = firstSeed;
+        this.explains = explains;
+        this.judge = new WarmJudge(folder);
+    }
+
+    @Override
+    public Judgement judge(Exercise exercise, NodeSource source) {
+        WarmJudge.Result result = resultOf(exercise, source);
+        failures.put(exercise.id(), lines(result));
+        return result.judgement();
+    }
+
+    private WarmJudge.Result resultOf(Exercise exercise, NodeSource source) {
+        try {
+            List<String> outside = NodeFiles.inSubmission(source, folder).outside();
+            if (!outside.isEmpty()) {
+                return notRunnable("A //SOURCES line names " + String.join(", ", outside)
+                        + ", which is outside this submission. Hand in every file that the node needs.");
+            }
+        } catch (SourceProblem e) {
+            return notRunnable(e.getMessage());
+        }
+        // With a relative path, no message depends on where the copy is.
+        var relative = new NodeSource(WorkingCopy.fileOf(exercise), source.text());
+        Submission submission =
+                Submission.of(exercise, relative).with(Mode.VERIFICATION).fromSeed(firstSeed);
+        WarmJudge.Result result = judge.judge(submission, explains);
+        boolean missesLimit = result.judgement() instanceof Judgement.Failed failed
+                && failed.anomaly().equals(Obstacles.MISSED_LIMIT);
+        if (!missesLimit || exercise.pointsIfCorrect() == 0) {
+            return result;
+        }
+        // The check stopped at the missed limit, so the remaining runs have yet to show that the node is correct.
+        WarmJudge.Result unlimited = judge.judge(submission.withoutLimits(), explains);
+        if (!(unlimited.judgement() instanceof Judgement.Passed)) {
+            return unlimited;
+        }
+        missingOnlyLimits.add(exercise.id());
+        return result;
+    }
+
+    private static WarmJudge.Result notRunnable(String message) {
+        return new WarmJudge.Result(new Judgement.NotRunnable(message), List.of());
+    }
+
+    boolean missesOnlyLimits(String exerciseId) {
+        return missingOnlyLimits.contains(exerciseId);
+    }
+
+    /** Returns what {@code watch} would say about an exercise's failure, in the learner's own workspace. */
+    List<String> failure(String exerciseId) {
+        return failures.getOrDefault(exerciseId, List.of()).stream()
+                .map(this::portable)
+                .toList();
+    }
+
+    /** Replaces the paths of this machine with those of any workspace. */
+    String portable(String text) {
+        String launcher = Repository.root().toAbsolutePath().resolve("jbang").toString();
+        return text.replace(Shell.quoted(launcher), "./jbang")
+                .replace(folder + folder.getFileSystem().getSeparator(), "");
+    }
+
+    private static List<String> lines(WarmJudge.Result result) {
+        return switch (result.judgement()) {
+            case Judgement.Failed failed -> {
+                var lines = new ArrayList<>(List.of("Failed run: " + failed.run()));
+                failed.problems().forEach(problem -> lines.add(problem.anomaly() + ": " + problem.example()));
+                lines.add("");
+                lines.addAll(result.explanation());
+                yield lines;
+            }
+            case Judgement.NotRunnable(String message) -> List.of("The node cannot be built.", message);
+            case Judgement other -> List.of(other.summary());
+        };
+    }
+
+    @Override
+    public void close() {
+        judge.close();
+    }
+}

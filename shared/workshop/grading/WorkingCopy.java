@@ -1,0 +1,204 @@
+package workshop.grading;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import workshop.ExerciseSource;
+import workshop.TextFiles;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
+
+/** One learner's files, copied into a scratch folder and laid out as a workspace, however they were handed in. */
+final class WorkingCopy {
+    /** One byte more than a workspace's file may have, so that the judge can say that it is too large. */
+    private static final int MAX_BYTES_READ = (1 << 20) + 1;
+
+    private static final int MAX_NAMES_SHOWN = 5;
+    private static final Pattern COPIED = Pattern.compile("(?i).*\\.java|progress\\.json|assignment/assignment\\.toml");
+
+    /** Folders of a workspace or an IDE that hold no answers. */
+    private static final Pattern NO_ANSWERS =
+            Pattern.compile("(^|/)(given|versions|shared/(node|kv)|assignment/starters|\\.[^/]+)/");
+
+    /** What a browser, a file manager or Canvas adds to a name that is taken. */
+    private static final Pattern COPY_NUMBER = Pattern.compile("( ?\\(\\d+\\)|-\\d+)(?=\\.java$)");
+
+    private final Path folder;
+    private final List<Entry> files;
+    private final Map<String, Entry> answers = new HashMap<>();
+    private final Set<Entry> recognised = new HashSet<>();
+    private final List<String> notes = new ArrayList<>();
+
+    /** @param files with their archives expanded */
+    WorkingCopy(Path folder, List<Entry> files, Catalog catalog) throws IOException {
+        this.folder = folder;
+        this.files = files;
+        for (Exercise exercise : catalog.exercises()) {
+            chooseAnswer(exercise);
+        }
+        for (Exercise exercise : catalog.exercises()) {
+            if (answers.containsKey(exercise.id())) {
+                copySurroundings(answers.get(exercise.id()));
+            }
+        }
+        noteUnused(catalog);
+    }
+
+    static String refusal(String reason) {
+        return "The submission was not graded: " + reason + ". Hand in the src folder again, in a new zip.";
+    }
+
+    static Path fileOf(Exercise exercise) {
+        return Path.of("src", ExerciseSource.className(exercise) + ".java");
+    }
+
+    Path folder() {
+        return folder;
+    }
+
+    boolean isEmpty() {
+        return answers.isEmpty();
+    }
+
+    Entry answer(Exercise exercise) {
+        return answers.get(exercise.id());
+    }
+
+    /** Returns sentences about the choice of files. They name no path outside the submission. */
+    List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Supplies the course's given code where the learner left it out. */
+    void addGiven(Map<Path, String> given) throws IOException {
+        for (Map.Entry<Path, String> part : given.entrySet()) {
+            write(part.getKey(), part.getValue().getBytes(UTF_8));
+        }
+    }
+
+    /** An edited file wins over the untouched starter, and then the file with the exact name. */
+    private void chooseAnswer(Exercise exercise) throws IOException {
+        String name = fileOf(exercise).getFileName().toString();
+        List<Entry> candidates = files.stream()
+                .filter(file -> couldAnswer(file, exercise))
+                .sorted(Comparator.comparing((Entry file) -> !file.name().equals(name))
+                        .thenComparing(file -> !file.folder().endsWith("src/"))
+                        .thenComparing(file -> file.folder().length())
+                        .thenComparing(Entry::path))
+                .toList();
+        if (candidates.isEmpty()) {
+            return;
+        }
+        recognised.addAll(candidates);
+        var texts = new HashSet<>(Set.of(ExerciseSource.starter(exercise).strip()));
+        var edited = new ArrayList<Entry>();
+        for (Entry candidate : candidates) {
+            boolean isNew = texts.add(
+                    TextFiles.normalized(new String(read(candidate), UTF_8)).strip());
+            if (isNew) {
+                edited.add(candidate);
+            }
+        }
+        Entry answer = edited.isEmpty() ? candidates.getFirst() : edited.getFirst();
+        if (edited.size() > 1) {
+            notes.add("Exercise " + exercise.id() + " has several possible answers: " + names(edited) + ". Only "
+                    + answer.path() + " was graded.");
+        } else if (!answer.name().equals(name)) {
+            notes.add(answer.path() + " was graded as " + name + ".");
+        }
+        answers.put(exercise.id(), answer);
+        write(fileOf(exercise), read(answer));
+    }
+
+    private static boolean couldAnswer(Entry file, Exercise exercise) {
+        String name = "(?i)(.*[\\W_])?" + ExerciseSource.className(exercise) + "([\\W_].*)?\\.java(\\.txt)?";
+        return file.name().matches(name) && !NO_ANSWERS.matcher(file.path()).find();
+    }
+
+    /** The answer's folder becomes {@code src}, and the files around it keep their places relative to it. */
+    private void copySurroundings(Entry answer) throws IOException {
+        String source = answer.folder();
+        String root = source.replaceFirst("[^/]+/$", "");
+        for (Entry file : files) {
+            if (!file.path().startsWith(root) || recognised.contains(file)) {
+                continue;
+            }
+            String path = file.path().startsWith(source)
+                    ? "src/" + file.path().substring(source.length())
+                    : file.path().substring(root.length());
+            if (COPIED.matcher(path).matches() && !path.matches("shared/(node|kv)/.*") && isUsable(file)) {
+                String plain = COPY_NUMBER.matcher(file.path()).replaceFirst("");
+                boolean isRenamed = !plain.equals(file.path())
+                        && files.stream().map(Entry::path).noneMatch(plain::equals);
+                write(Path.of(path), read(file));
+                if (isRenamed) {
+                    write(Path.of(COPY_NUMBER.matcher(path).replaceFirst("")), read(file));
+                }
+            }
+        }
+    }
+
+    /** An editor's lock file may be a link that leads nowhere. */
+    private static boolean isUsable(Entry file) {
+        return file.onDisk().map(Files::isRegularFile).orElse(true);
+    }
+
+    /** Makes sure that no zero goes without a reason. */
+    private void noteUnused(Catalog catalog) {
+        if (answers.isEmpty()) {
+            notes.add("No file is named like an exercise, such as "
+                    + fileOf(catalog.exercises().getFirst()).getFileName() + ". "
+                    + (files.isEmpty() ? "The submission is empty." : "The submission has " + names(files) + "."));
+            return;
+        }
+        boolean lacksAnswer = catalog.exercises().stream().anyMatch(this::isUnanswered);
+        List<Entry> unused = files.stream()
+                .filter(file -> file.hasExtension(".java") && !NO_ANSWERS.matcher(file.path()).find())
+                .filter(file -> !file.name().endsWith("Test.java"))
+                .filter(file -> catalog.all().stream().noneMatch(exercise -> couldAnswer(file, exercise)))
+                .toList();
+        if (lacksAnswer && !unused.isEmpty()) {
+            notes.add("Not named like an exercise, and so not graded as an answer: " + names(unused) + ".");
+        }
+    }
+
+    private boolean isUnanswered(Exercise exercise) {
+        try {
+            String text = TextFiles.normalized(Files.readString(folder.resolve(fileOf(exercise))));
+            return text.strip().equals(ExerciseSource.starter(exercise).strip());
+        } catch (IOException e) {
+            return !answers.containsKey(exercise.id());
+        }
+    }
+
+    private static String names(List<Entry> entries) {
+        String shown = entries.stream().limit(MAX_NAMES_SHOWN).map(Entry::path).collect(Collectors.joining(", "));
+        return entries.size() > MAX_NAMES_SHOWN ? shown + " and " + (entries.size() - MAX_NAMES_SHOWN) + " more" : shown;
+    }
+
+    private static byte[] read(Entry file) throws IOException {
+        try (InputStream in = file.content().open()) {
+            return in.readNBytes(MAX_BYTES_READ);
+        }
+    }
+
+    private void write(Path path, byte[] content) throws IOException {
+        Path file = folder.resolve(path);
+        if (Files.notExists(file)) {
+            Files.createDirectories(file.getParent());
+            Files.write(file, content);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package workshop.grading;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static testing.Texts.assertContains;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import workshop.ExerciseSource;
+import workshop.exercise.Catalog;
+
+/** Finds each learner's answers in what a platform hands over, without running them. */
+class IntakeTest {
+    private static final Catalog CATALOG = Catalog.read(Path.of(""));
+    private static final byte[] CODE = "class Stage1 {}".getBytes(UTF_8);
+
+    @TempDir
+    private Path temp;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Ada L_1_assignsubmission_file/w/src/Stage1.java | Bo_2_assignsubmission_file_/Stage1.java | Ada L,Bo
+        Ada L_1_assignsubmission_file_Stage1.java       | Ada L_2_assignsubmission_file_x.java    | Ada L,Ada L
+        Bo_2_assignsubmission_file/Stage1.java          | Bo_2_assignsubmission_onlinetext/a.html | Bo
+        ada_1_51_Stage1-1.java                          | bo_LATE_2_52_Stage1.java                | ada,bo
+        ada_1_51_Stage1.java                            | ada_1_52_Helper.java                    | ada
+        ada_1_51_Stage1.java                            | bo_2_text.html                          | ada,bo
+        anon_a1B2c_51_Stage1.java                       | LATE_anon_Zz9_52_Stage1.java            | anon_Zz9,anon_a1B2c
+        hw-submissions/hw-ada/src/Stage1.java           | hw-submissions/hw-bo/README.md          | ada,bo
+        class/ada/Stage1.java                           | class/bo/src/Stage1.java                | ada,bo
+        workshop/src/Stage1.java                        | __MACOSX/workshop/src/._Stage1.java     | download
+        """)
+    void splitsADownloadIntoLearners(String first, String second, String names) throws IOException {
+        Path zip = Files.write(temp.resolve("download.zip"), zip(Map.of(first, CODE, second, CODE)));
+
+        try (var archives = new Archives(temp)) {
+            assertEquals(
+                    List.of(names.split(",")),
+                    Downloads.split(List.of(zip), archives).stream()
+                            .map(Downloads.HandIn::name)
+                            .toList());
+        }
+    }
+
+    @Test
+    void prefersAMisnamedAnswerToTheUntouchedStarter() throws IOException {
+        byte[] starter = ExerciseSource.starter(CATALOG.find("1").orElseThrow()).getBytes(UTF_8);
+
+        WorkingCopy copy = copy(Map.of("src/Stage1.java", starter, "src/Stage1 (1).java", CODE));
+
+        assertEquals(List.of("src/Stage1 (1).java was graded as Stage1.java."), copy.notes());
+        assertEquals("class Stage1 {}", Files.readString(copy.folder().resolve("src/Stage1.java")));
+    }
+
+    @Test
+    void namesBothOfTwoAnswersAndAFileThatAnswersNothing() throws IOException {
+        WorkingCopy copy = copy(Map.of("src/Stage1.java", CODE, "stage1.java", new byte[1], "Ids.java", CODE));
+
+        assertContains(String.join(" ", copy.notes()), "src/Stage1.java, stage1.java", "Ids.java");
+        assertContains(copy(Map.of("work.rar", CODE)).notes().getFirst(), "work.rar");
+    }
+
+    @Test
+    void refusesAnArchiveThatIsDamagedOrPastALimit() throws IOException {
+        byte[] nested = CODE;
+        for (int depth = 0; depth < 4; depth++) {
+            nested = zip(Map.of(depth == 0 ? "Stage1.java" : "inner.zip", nested));
+        }
+        var many = new TreeMap<String, byte[]>();
+        for (int number = 0; number <= 10_000; number++) {
+            many.put("file" + number, new byte[0]);
+        }
+
+        assertRefused(Map.of("work.zip", nested), "3 deep");
+        assertRefused(many, "10,000 files");
+        assertRefused(Map.of("big", new byte[(100 << 20) + 1]), "100 MB");
+        assertRefused(Map.of("work.zip", CODE), "work.zip cannot be unpacked");
+        assertRefused(Map.of("src/../../Stage1.java", CODE), "leaves its folder");
+    }
+
+    private void assertRefused(Map<String, byte[]> files, String reason) {
+        assertContains(assertThrows(IOException.class, () -> copy(files)).getMessage(), reason);
+    }
+
+    private WorkingCopy copy(Map<String, byte[]> files) throws IOException {
+        Path zip = Files.write(Files.createTempFile(temp, "learner", ".zip"), zip(files));
+        try (var archives = new Archives(temp)) {
+            return new WorkingCopy(
+                    Files.createTempDirectory(temp, "copy"), archives.expand(archives.list(zip)), CATALOG);
+        }
+    }
+
+    static byte[] zip(Map<String, byte[]> files) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+}
