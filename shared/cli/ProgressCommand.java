@@ -44,8 +44,9 @@ final class ProgressCommand extends Verb {
 
     @Parameters(
             paramLabel = "DIR",
-            description = "Workspaces, or projects in which watch --bin ran. They are only read. With --verify, also zips, and"
- + " the download of Moodle, Canvas or GitHub Classroom. Default: your own.")
+            description =
+                    "Workspaces, or projects in which watch --bin ran. They are only read. With --verify, also zips,"
+                            + " and the download of Moodle, Canvas or GitHub Classroom. Default: your own.")
     private List<Path> folders = List.of();
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
@@ -75,7 +76,7 @@ final class ProgressCommand extends Verb {
             names = "--csv",
             paramLabel = "OUT",
             description = "With --verify: write each learner's points, failures and replay commands to this file,"
- + " and a page of feedback for each into a folder beside it.")
+                    + " and a page of feedback for each into a folder beside it.")
     private Path csv;
 
     @Option(

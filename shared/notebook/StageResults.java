@@ -18,7 +18,13 @@ import score.Row;
  * @param stale the rows whose code has changed since they were measured
  * @param copies the versions that began as one of the course's designs, by their paths
  */
-record StageResults(Versions versions, Row reference, Optional<Row> stronger, List<Row> rows, List<Row> stale, Map<String, Versions.Copy> copies) {
+record StageResults(
+        Versions versions,
+        Row reference,
+        Optional<Row> stronger,
+        List<Row> rows,
+        List<Row> stale,
+        Map<String, Versions.Copy> copies) {
     static Optional<StageResults> of(Versions versions, Measurements measured) {
         List<Row> all = measured.rows(versions.stage());
         Optional<Row> stronger = all.isEmpty() ? Optional.empty() : measured.stronger(versions.stage());
@@ -33,7 +39,8 @@ record StageResults(Versions versions, Row reference, Optional<Row> stronger, Li
         Row reference = stored.getFirst().with("reference", stored.getFirst().origin());
         List<Row> stale =
                 rows.stream().filter(row -> !versions.isCurrent(row, reference)).toList();
-        return Optional.of(new StageResults(versions, reference, stronger.map(row -> row.onFirst(seeds)), rows, stale, versions.copies()));
+        return Optional.of(new StageResults(
+                versions, reference, stronger.map(row -> row.onFirst(seeds)), rows, stale, versions.copies()));
     }
 
     Stage stage() {

@@ -54,7 +54,10 @@ public final class GradeSheet {
         cells.add(VERSION);
         cells.add(text(report.name()));
         for (String id : exerciseIds) {
-            cells.add(row(report, id).filter(_ -> report.canBeGraded()).map(row -> String.valueOf(row.points())).orElse(""));
+            cells.add(row(report, id)
+                    .filter(_ -> report.canBeGraded())
+                    .map(row -> String.valueOf(row.points()))
+                    .orElse(""));
         }
         return cells;
     }

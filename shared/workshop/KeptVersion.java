@@ -27,7 +27,10 @@ public record KeptVersion(String name, Path file, int number) {
     static final String METADATA_FILE = "kept.json";
 
     /** @param design the id of the course's design that the version began as a copy of */
-    record Metadata(int version, int number, @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> design) {
+    record Metadata(
+            int version,
+            int number,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> design) {
         static final int VERSION = 1;
     }
 
@@ -44,7 +47,9 @@ public record KeptVersion(String name, Path file, int number) {
         Path fileName = workspace.file(exercise).getFileName();
         try (Stream<Path> folders = Files.list(parent)) {
             return folders.map(folder -> new KeptVersion(
-                            folder.getFileName().toString(), folder.resolve(fileName), metadata(folder).path("number").asInt(0)))
+                            folder.getFileName().toString(),
+                            folder.resolve(fileName),
+                            metadata(folder).path("number").asInt(0)))
                     .filter(version -> !version.name.startsWith(".") && Files.isRegularFile(version.file))
                     .sorted(Comparator.comparingInt(KeptVersion::number).thenComparing(KeptVersion::name))
                     .toList();

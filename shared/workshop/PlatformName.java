@@ -31,7 +31,7 @@ public record PlatformName(String learner, String key, String prefix, String fil
 
     public static Optional<PlatformName> of(String name) {
         return Stream.of(MOODLE, ANONYMOUS_CANVAS, CANVAS)
-.map(pattern -> pattern.matcher(name))
+                .map(pattern -> pattern.matcher(name))
                 .filter(Matcher::matches)
                 .findFirst()
                 .map(parts -> new PlatformName(

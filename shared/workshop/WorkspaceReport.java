@@ -32,7 +32,11 @@ public record WorkspaceReport(
             + " verdicts are the ones that watch --bin recorded.";
 
     WorkspaceReport(
-            String folder, Optional<String> error, Optional<String> warning, Optional<String> current, List<Row> exercises) {
+            String folder,
+            Optional<String> error,
+            Optional<String> warning,
+            Optional<String> current,
+            List<Row> exercises) {
         this(folder, PlatformName.learnerIn(folder), error, warning, current, exercises);
     }
 
@@ -66,7 +70,21 @@ public record WorkspaceReport(
             int points) {
 
         public Row graded(int newPoints, Optional<String> newReason, Optional<String> newReplay) {
-            return new Row(id, title, status, recordedAsPassed, hintsShown, solutionSeen, anomaly, newReason, figures, maxPoints, passedOtherTerms, newReplay, sameAs, newPoints);
+            return new Row(
+                    id,
+                    title,
+                    status,
+                    recordedAsPassed,
+                    hintsShown,
+                    solutionSeen,
+                    anomaly,
+                    newReason,
+                    figures,
+                    maxPoints,
+                    passedOtherTerms,
+                    newReplay,
+                    sameAs,
+                    newPoints);
         }
 
         private Row judged(Verification verification, Optional<String> original) {
@@ -86,7 +104,7 @@ public record WorkspaceReport(
                     passedOtherTerms,
                     failure.map(Rejected::replay),
                     original,
- failure.isPresent() ? 0 : maxPoints);
+                    failure.isPresent() ? 0 : maxPoints);
         }
     }
 
@@ -185,7 +203,7 @@ public record WorkspaceReport(
                 workspace.passedOtherTerms(exercise, progress),
                 Optional.empty(),
                 Optional.empty(),
- hasPassed ? exercise.points() : 0);
+                hasPassed ? exercise.points() : 0);
     }
 
     private static Optional<String> warning(Workspace workspace, boolean verify) {

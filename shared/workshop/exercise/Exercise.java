@@ -84,7 +84,20 @@ public record Exercise(
 
     Exercise worth(int newPoints) {
         return new Exercise(
-                id, kind, title, summary, stage, options, limits, newPoints, pointsIfCorrect, starter, solution, task, hints, continues,
+                id,
+                kind,
+                title,
+                summary,
+                stage,
+                options,
+                limits,
+                newPoints,
+                pointsIfCorrect,
+                starter,
+                solution,
+                task,
+                hints,
+                continues,
                 anomaly);
     }
 

@@ -101,7 +101,8 @@ final class Downloads {
             return false;
         }
         long withWork = parts.values().stream()
-                .filter(files -> files.stream().anyMatch(file -> file.hasExtension(".java") || file.hasExtension(".zip")))
+                .filter(files ->
+                        files.stream().anyMatch(file -> file.hasExtension(".java") || file.hasExtension(".zip")))
                 .count();
         return folder.endsWith(PlatformName.CLASSROOM_SUFFIX) || (isZip && withWork > 1);
     }
@@ -148,7 +149,8 @@ final class Downloads {
     private static Entry onDisk(String path, Path file, Path root) {
         return new Entry(path, 0, Optional.of(file), () -> {
             Path own = path.contains("/") ? root.resolve(path.split("/")[0]) : root;
-            boolean leavesFolder = Files.isSymbolicLink(file) && !file.toRealPath().startsWith(own);
+            boolean leavesFolder =
+                    Files.isSymbolicLink(file) && !file.toRealPath().startsWith(own);
             if (leavesFolder || !Files.isRegularFile(file)) {
                 throw new IOException(file.getFileName() + " is a link out of its folder, or not a regular file");
             }

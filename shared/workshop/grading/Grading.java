@@ -150,7 +150,8 @@ public final class Grading {
 
         /** A project of {@code watch --bin} has recorded verdicts, but nothing to judge. */
         private Optional<WorkspaceReport> ofProgram() {
-            boolean isOnDisk = handIn.files().stream().allMatch(file -> file.onDisk().isPresent());
+            boolean isOnDisk =
+                    handIn.files().stream().allMatch(file -> file.onDisk().isPresent());
             if (!isOnDisk) {
                 return Optional.empty();
             }
@@ -163,7 +164,12 @@ public final class Grading {
 
         private WorkspaceReport ungraded(String problem) {
             var report = new WorkspaceReport(
-                    handIn.folder(), handIn.name(), Optional.of(problem), Optional.empty(), Optional.empty(), List.of());
+                    handIn.folder(),
+                    handIn.name(),
+                    Optional.of(problem),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of());
             folder.ifPresent(own -> own.write(new FeedbackPage(report, List.of(problem))));
             return report;
         }
@@ -185,20 +191,22 @@ public final class Grading {
 
         private WorkspaceReport report(WorkspaceReport ofCopy, WorkingCopy copy, LearnerGrader grader) {
             var notes = new ArrayList<>(copy.notes());
-            List<Row> rows =
-                    ofCopy.exercises().stream().map(row -> row(row, copy, grader)).toList();
+            List<Row> rows = ofCopy.exercises().stream()
+                    .map(row -> row(row, copy, grader))
+                    .toList();
             if (rows.stream().noneMatch(row -> row.status() == Status.PASSED || row.status() == Status.FAILED)) {
                 notes.add("No exercise's file differs from its starter.");
             }
             var warnings = new ArrayList<>(notes);
             ofCopy.warning().ifPresent(warnings::add);
             Optional<String> warning = Optional.of(String.join(" ", warnings)).filter(text -> !text.isEmpty());
-            var report =
-                    new WorkspaceReport(handIn.folder(), handIn.name(), Optional.empty(), warning, ofCopy.current(), rows);
+            var report = new WorkspaceReport(
+                    handIn.folder(), handIn.name(), Optional.empty(), warning, ofCopy.current(), rows);
             var page = new FeedbackPage(report, notes);
             for (Row row : rows) {
                 Path file = WorkingCopy.fileOf(catalog.find(row.id()).orElseThrow());
-                String replay = ofCopy.exercises().get(rows.indexOf(row)).replay().orElse("");
+                String replay =
+                        ofCopy.exercises().get(rows.indexOf(row)).replay().orElse("");
                 page.addExercise(row, grader.failure(row.id()), replayOf(replay, "./jbang", file.toString()));
             }
             folder.ifPresent(own -> own.write(page));

@@ -165,7 +165,8 @@ final class WorkingCopy {
         }
         boolean lacksAnswer = catalog.exercises().stream().anyMatch(this::isUnanswered);
         List<Entry> unused = files.stream()
-                .filter(file -> file.hasExtension(".java") && !NO_ANSWERS.matcher(file.path()).find())
+                .filter(file -> file.hasExtension(".java")
+                        && !NO_ANSWERS.matcher(file.path()).find())
                 .filter(file -> !file.name().endsWith("Test.java"))
                 .filter(file -> catalog.all().stream().noneMatch(exercise -> couldAnswer(file, exercise)))
                 .toList();
@@ -185,7 +186,9 @@ final class WorkingCopy {
 
     private static String names(List<Entry> entries) {
         String shown = entries.stream().limit(MAX_NAMES_SHOWN).map(Entry::path).collect(Collectors.joining(", "));
-        return entries.size() > MAX_NAMES_SHOWN ? shown + " and " + (entries.size() - MAX_NAMES_SHOWN) + " more" : shown;
+        return entries.size() > MAX_NAMES_SHOWN
+                ? shown + " and " + (entries.size() - MAX_NAMES_SHOWN) + " more"
+                : shown;
     }
 
     private static byte[] read(Entry file) throws IOException {

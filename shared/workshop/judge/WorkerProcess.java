@@ -37,7 +37,8 @@ final class WorkerProcess {
     }
 
     static WorkerProcess start(Path directory, Listener listener) throws IOException {
-        var builder = new ProcessBuilder(command()).directory(directory.toAbsolutePath().toFile());
+        var builder = new ProcessBuilder(command())
+                .directory(directory.toAbsolutePath().toFile());
         var worker = new WorkerProcess(Children.start(builder.redirectErrorStream(true)));
         Thread.ofPlatform().daemon().name("judge-replies").start(() -> worker.readReplies(listener));
         return worker;

@@ -58,12 +58,18 @@ class ClassGradingTest {
         byte[] wrong = EchoNodes.WRONG.replace("wrong", "<b>wrong").getBytes(UTF_8);
         byte[] prints = EchoNodes.doing("System.out.println(1);").getBytes(UTF_8);
         Map<String, byte[]> files = Map.of(
-                "Ada, A_1_assignsubmission_file/w.zip", IntakeTest.zip(Map.of("w/src/" + FILE, slow)),
-                "Bo_2_assignsubmission_file/" + FILE, wrong,
-                "Cy_3_assignsubmission_file/w.zip", wrong,
-                "Di_4_assignsubmission_file/" + FILE, prints,
-                "Ed_5_assignsubmission_file/" + FILE, EchoNodes.doing("Helper.run();").getBytes(UTF_8),
-                "Ed_5_assignsubmission_file/Helper.java", "class Helper { static void run() {} }".getBytes(UTF_8));
+                "Ada, A_1_assignsubmission_file/w.zip",
+                IntakeTest.zip(Map.of("w/src/" + FILE, slow)),
+                "Bo_2_assignsubmission_file/" + FILE,
+                wrong,
+                "Cy_3_assignsubmission_file/w.zip",
+                wrong,
+                "Di_4_assignsubmission_file/" + FILE,
+                prints,
+                "Ed_5_assignsubmission_file/" + FILE,
+                EchoNodes.doing("Helper.run();").getBytes(UTF_8),
+                "Ed_5_assignsubmission_file/Helper.java",
+                "class Helper { static void run() {} }".getBytes(UTF_8));
 
         List<String> rows = grade(
                 Files.write(temp.resolve("moodle.zip"), IntakeTest.zip(files)).toString());
@@ -98,7 +104,9 @@ class ClassGradingTest {
     private List<String> grade(String... paths) throws IOException {
         Path assignment = Files.writeString(temp.resolve("week.toml"), ASSIGNMENT);
         Path sheet = temp.resolve("grades.csv");
-        Check.run(List.of("progress", "--verify", "--assignment", assignment.toString(), "--csv", sheet.toString()), paths);
+        Check.run(
+                List.of("progress", "--verify", "--assignment", assignment.toString(), "--csv", sheet.toString()),
+                paths);
         return Files.readAllLines(sheet).stream().skip(1).toList();
     }
 }
