@@ -68,7 +68,7 @@ public enum Hazard {
             "java/lang/IO\\.readln\\(.*"),
     STDOUT(
             "prints to stdout, which is reserved for outgoing messages",
-            "use log() instead",
+            "use log() instead of System.out",
             "java/lang/System\\.out",
             "java/lang/IO\\.print(ln)?\\(.*");
 
