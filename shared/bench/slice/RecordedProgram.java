@@ -33,6 +33,7 @@ public final class RecordedProgram {
     private final Set<String> sendingCalls = new HashSet<>(Set.of("send()"));
     private final String mainFile;
     private final List<String> ownFiles;
+    private final List<String> givenFiles;
     private final boolean omitsGivenCode;
     private Nodes nodes;
     private boolean isInstrumented = true;
@@ -46,6 +47,10 @@ public final class RecordedProgram {
         mainFile = source.fileName();
         NodeFiles files = NodeFiles.of(source);
         ownFiles = files.own().stream().map(NodeSource::fileName).toList();
+        givenFiles = files.all().stream()
+                .map(NodeSource::fileName)
+                .filter(name -> !ownFiles.contains(name))
+                .toList();
         omitsGivenCode = !recordsGivenCode && files.hasGivenCode();
         try {
             nodes = source.loadProbed(this::instrument);
@@ -81,6 +86,10 @@ public final class RecordedProgram {
 
     boolean omitsGivenCode() {
         return omitsGivenCode;
+    }
+
+    boolean isGiven(String file) {
+        return givenFiles.contains(file);
     }
 
     boolean sends(String call) {

@@ -115,6 +115,13 @@ public final class Recording implements AutoCloseable {
         return byTask.getOrDefault(task, List.of());
     }
 
+    /** Returns a task's steps outside given code. Only these can be blamed. */
+    public List<Step> ownStepsOf(int task) {
+        return stepsOf(task).stream()
+                .filter(step -> step.place().filter(place -> program.isGiven(place.file())).isEmpty())
+                .toList();
+    }
+
     /** Returns the step behind an event: a message's body, a change, an exception, or the call that awaits or declares. */
     public Optional<Step> stepAt(int index) {
         return switch (trace.events().get(index)) {

@@ -150,7 +150,7 @@ public final class Reasons {
 
     private List<Step> stepsOf(TracedTask task) {
         return graph.recording()
-                .map(recording -> recording.stepsOf(task.number()))
+                .map(recording -> recording.ownStepsOf(task.number()))
                 .orElse(List.of());
     }
 }
