@@ -94,9 +94,9 @@ public final class Recording implements AutoCloseable {
         return program.mainFile();
     }
 
-    /** Whether the node builds on given code, whose steps are not recorded. */
-    public boolean hasGivenCode() {
-        return program.hasGivenCode();
+    /** Whether the node builds on given code whose steps this recording leaves out. */
+    public boolean omitsGivenCode() {
+        return program.omitsGivenCode();
     }
 
     /** Whether a call is {@code send()}, or goes to a given method that has such a call. */
@@ -113,6 +113,13 @@ public final class Recording implements AutoCloseable {
             byTask = steps.stream().collect(Collectors.groupingBy(Step::task));
         }
         return byTask.getOrDefault(task, List.of());
+    }
+
+    /** Returns a task's steps outside given code. Only these can be blamed. */
+    public List<Step> ownStepsOf(int task) {
+        return stepsOf(task).stream()
+                .filter(step -> step.place().filter(place -> program.isGiven(place.file())).isEmpty())
+                .toList();
     }
 
     /** Returns the step behind an event: a message's body, a change, an exception, or the call that awaits or declares. */
@@ -135,7 +142,7 @@ public final class Recording implements AutoCloseable {
     }
 
     private boolean takeChange() {
-        boolean hasChanged = heap.hasStateChanged || isPartial() || hasGivenCode();
+        boolean hasChanged = heap.hasStateChanged || isPartial() || omitsGivenCode();
         heap.hasStateChanged = false;
         return hasChanged;
     }
