@@ -1,17 +1,17 @@
 package api;
 
-import gallery.Variant;
-import testing.FullRun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import bench.source.SourceProblem;
+import gallery.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** Programs that were written against a release keep working: the code has all that {@code config/api} lists. */
 class CompatibilityTest {
@@ -59,7 +59,9 @@ class CompatibilityTest {
 
     @Test
     void aVariantHasTheListedNames() throws IOException, SourceProblem {
-        List<Variant> one = Variant.all(Path.of("")).stream().filter(variant -> variant.file().endsWith("3c-outbox.java")).toList();
+        List<Variant> one = Variant.all(Path.of("")).stream()
+                .filter(variant -> variant.file().endsWith("3c-outbox.java"))
+                .toList();
 
         assertEquals(1, one.size());
         assertNone(PublicNames.of(one).missingFrom(ApiList.read(VARIANTS)), VARIANTS + " lacks these:");

@@ -35,7 +35,8 @@ final class CheckTest {
     @Test
     void passesSayOnceWhatTheyLeftOut() {
         assertEquals(
-                List.of("    left out: the small runs and the rest of a plain check. To get them, remove --rate, --seed"),
+                List.of("    left out: the small runs and the rest of a plain check. To get them, remove --rate,"
+                        + " --seed"),
                 Check.line("check 1 3a --seed 1 --rate 5").linesWith("left out"));
         Check.line("check challenges/1.java").passes().omits("left out");
     }

@@ -241,7 +241,12 @@ final class ProcessHost implements Endpoint {
         if (!engine.clients().wasClosed(envelope.src()))
             end("sent a message as " + envelope.src() + ", which does not exist");
         else if (!engine.clients().wasDisconnected(envelope.src()))
-            engine.muting().offend(id, new Warning("late request", id + " sent a message on behalf of a client that had already closed"));
+            engine.muting()
+                    .offend(
+                            id,
+                            new Warning(
+                                    "late request",
+                                    id + " sent a message on behalf of a client that had already closed"));
     }
 
     private void readLog() {

@@ -118,7 +118,9 @@ public final class Recording implements AutoCloseable {
     /** Returns a task's steps outside given code. Only these can be blamed. */
     public List<Step> ownStepsOf(int task) {
         return stepsOf(task).stream()
-                .filter(step -> step.place().filter(place -> program.isGiven(place.file())).isEmpty())
+                .filter(step -> step.place()
+                        .filter(place -> program.isGiven(place.file()))
+                        .isEmpty())
                 .toList();
     }
 

@@ -40,7 +40,10 @@ class ExtraRulesTest {
         Trial trial = trial("8a").with(REQUIRES_RECOVERY);
 
         assertEquals(Optional.of(Severity.FAILS), severity(run(trial, task("8a")), Refusals.OUT_OF_SERVICE));
-        assertEquals(Verdict.VACUOUS, run(trial, allowing("8a", Refusals.OUT_OF_SERVICE, Liveness.UNRESPONSIVE)).verdict());
+        assertEquals(
+                Verdict.VACUOUS,
+                run(trial, allowing("8a", Refusals.OUT_OF_SERVICE, Liveness.UNRESPONSIVE))
+                        .verdict());
     }
 
     @Test
