@@ -62,7 +62,7 @@ final class ProcessOptions {
             paramLabel = "N",
             description =
                     "With processes: how many seeds run at the same time. Default: up to 4, as far as the cores allow;"
-                            + " 1 with a --log option. With either, the small runs come first instead of running beside"
+                            + " 1 with a --log option. With --jobs 1 or such an option, the small runs come first instead of running beside"
                             + " the others.")
     private Integer jobs;
 
@@ -199,7 +199,7 @@ final class ProcessOptions {
         int cores = Runtime.getRuntime().availableProcessors();
         boolean isAutomatic = jobs == null && !logs.isAnySet();
         int seedsAtOnce = isAutomatic ? SideBySide.runs(trials, cores) : Objects.requireNonNullElse(jobs, 1);
-        int smallRunsAtOnce = isAutomatic ? SideBySide.smallRuns(trials, cores) : 0;
+        int smallRunsAtOnce = isAutomatic || seedsAtOnce > 1 ? SideBySide.smallRuns(trials, cores) : 0;
         var runner = new ProcessRunner(
                 command, hazards, store::folder, seed -> logs.printer(out, seed), seedsAtOnce, smallRunsAtOnce);
         return new Subject(target, runner);

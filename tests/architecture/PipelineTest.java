@@ -29,7 +29,8 @@ class PipelineTest {
 
     @Test
     void onlyChecksRunsSeeds() {
-        assertEquals(Set.of("bench.check.Checks"), usersOf("bench.check.\\w*Runner.run\\("));
+        assertEquals(Set.of("bench.check.SeedRun"), usersOf("bench.check.\\w*Runner.run\\("));
+        assertEquals(Set.of("bench.check.Checks"), usersOf("bench.check.SeedRun."));
         assertEquals(Set.of("bench.check.Checks", "bench.search.Search"), usersOf("bench.run.Seeds."));
         assertEquals(
                 Set.of("bench.check.Plan"),

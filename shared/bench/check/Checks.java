@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.check.StopRule.When;
 import bench.checker.Anomaly;
@@ -59,16 +60,16 @@ public final class Checks {
         if (lanes > 0 && plan.runs(Phase.SMALL_RUNS) > 0) {
             new ConcurrentRuns(lanes).run(this::runMainPhases, smallJobs(), this::isOver);
         } else {
-            runPhases(_ -> true, () -> {});
+            runPhases(_ -> true, Turn.ALONE);
         }
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         return new CheckResult(request, Selection.of(finished), elapsed, monitor.isStopped(), Optional.empty());
     }
 
-    private void runMainPhases(Runnable whenUp) {
-        runPhases(phase -> phase != Phase.SMALL_RUNS, whenUp);
+    private void runMainPhases(Turn turn) {
+        runPhases(phase -> phase != Phase.SMALL_RUNS, turn);
         if (!isOver()) {
-            whenUp.run();
+            turn.nodesAreUp();
         }
     }
 
@@ -77,20 +78,20 @@ public final class Checks {
         for (Batch batch : plan.batches()) {
             for (long seed : batch.phase() == Phase.SMALL_RUNS ? batch.seeds() : List.<Long>of()) {
                 var single = new Batch(batch.phase(), batch.series(), List.of(seed), false);
-                jobs.add(whenUp -> runBatch(single, whenUp, () -> {}));
+                jobs.add(turn -> runBatch(single, turn, () -> {}));
             }
         }
         return jobs;
     }
 
-    private void runPhases(Predicate<Phase> isIncluded, Runnable whenUp) {
+    private void runPhases(Predicate<Phase> isIncluded, Turn turn) {
         for (Phase phase : plan.batches().stream()
                 .map(Batch::phase)
                 .distinct()
                 .filter(isIncluded)
                 .toList()) {
             if (!isOver()) {
-                runPhase(phase, whenUp);
+                runPhase(phase, turn);
             }
         }
     }
@@ -99,14 +100,14 @@ public final class Checks {
         return monitor.isStopped() || runsSoFar().anyMatch(Run::failed);
     }
 
-    private void runPhase(Phase phase, Runnable whenUp) {
+    private void runPhase(Phase phase, Turn turn) {
         LongConsumer progress = monitor.begin(phase, plan.runs(phase));
         int maxSeeds = Integer.MAX_VALUE;
         for (Batch batch : plan.batches()) {
             if (batch.phase() != phase) {
                 continue;
             }
-            List<Run> runs = runBatch(batch.limitedTo(maxSeeds), whenUp, () -> progress.accept(1));
+            List<Run> runs = runBatch(batch.limitedTo(maxSeeds), turn, () -> progress.accept(1));
             if (monitor.isStopped() || endsPhase(runs.getLast())) {
                 return;
             }
@@ -116,12 +117,13 @@ public final class Checks {
         }
     }
 
-    private List<Run> runBatch(Batch batch, Runnable whenUp, Runnable afterEachRun) {
+    private List<Run> runBatch(Batch batch, Turn turn, Runnable afterEachRun) {
+        var maker = new SeedRun(request, batch, turn, runsSoFar().noneMatch(Run::isMain));
         var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);
         List<Optional<Run>> made = Seeds.eachWithRoom(
                 batch.seeds(),
                 request.subject().runner().parallelism(),
-                seed -> runConfirmed(batch, seed, whenUp).map(run -> trimmed(run, batch, lowestFailingSeed)),
+                seed -> stopIfEmpty(maker.run(seed)).map(run -> trimmed(run, batch, lowestFailingSeed)),
                 run -> monitor.isStopped() || endsBatch(run.orElseThrow(), batch.series()),
                 run -> !monitor.isStopped() && mayHaveBeenCrowdedOut(run.orElseThrow()),
                 afterEachRun);
@@ -139,77 +141,17 @@ public final class Checks {
         return chosen;
     }
 
+    private Optional<Run> stopIfEmpty(Optional<Run> run) {
+        if (run.isEmpty()) {
+            monitor.stop();
+        }
+        return run;
+    }
+
     /** Seeds that run side by side share the memory and the cores. */
     private static boolean mayHaveBeenCrowdedOut(Run run) {
         Stream<String> anomalies = run.outcome().anomalies().stream().map(Anomaly::type);
         return OutOfMemory.ended(run.outcome()) || (run.failed() && anomalies.anyMatch(Outcome.BUSY_MACHINE::equals));
-    }
-
-    /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
-    private Optional<Run> runConfirmed(Batch batch, long seed, Runnable whenUp) {
-        RunSeries series = batch.series();
-        Optional<Run> run = make(batch, series.trial(seed), series.options(seed), seed, whenUp)
-                .map(made -> ruled(
-                        made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
-        if (run.isEmpty() || run.get().outcome().anomalies().isEmpty()) {
-            return run;
-        }
-        return switch (series.proof()) {
-            case OVERLAP -> withoutOverlap(batch, run.get()).or(() -> run);
-            case SERVICE ->
-                run.map(found -> failsOfficially(batch)
-                        ? found
-                        : found.with(found.outcome().withOnly(List.of())));
-            default -> run;
-        };
-    }
-
-    /** Returns the same seed with one client per node, if that fails too. */
-    private Optional<Run> withoutOverlap(Batch batch, Run overlapping) {
-        RunOptions options = overlapping.options().with("--concurrency 1n");
-        return make(batch, request.trial(options), options, overlapping.seed(), () -> {})
-                .map(run -> ruled(run, Proof.SAFETY, Strictness.DEFAULT))
-                .filter(Run::failed);
-    }
-
-    /** The task allows a slow start, and refusing most requests. So only a run of full length can condemn a node. */
-    private boolean failsOfficially(Batch batch) {
-        return make(batch, request.trial(RunOptions.NONE), RunOptions.NONE, 1, () -> {})
-                .filter(Run::failed)
-                .isPresent();
-    }
-
-    private Optional<Run> make(Batch batch, Trial trial, RunOptions options, long seed, Runnable whenUp) {
-        boolean inspectsNode = batch.inspectsNode() && seed == batch.seeds().getFirst();
-        boolean hasLimits = batch.series().isMain() && trial == request.trials().getFirst();
-        boolean needsIdleMachine = SideBySide.hasLatencyLimit(trial)
-                || (hasLimits && !request.limits().isEmpty());
-        Optional<Outcome> made =
-                request.subject().runner().run(trial, seed, inspectsNode, needsIdleMachine ? () -> {} : whenUp);
-        if (made.isEmpty()) {
-            monitor.stop();
-            return Optional.empty();
-        }
-        var run = new Run(batch.phase(), batch.series().isMain(), trial, options, made.get());
-        Run limited = hasLimits ? run.within(request.limits()) : run;
-        Outcome outcome = limited.outcome();
-        if (inspectsNode && runsSoFar().noneMatch(Run::isMain)) {
-            for (Anomaly anomaly : request.subject().sourceAnomalies()) {
-                outcome = outcome.with(request.strictness().apply(anomaly));
-            }
-        }
-        return Optional.of(limited.with(outcome));
-    }
-
-    /** A small or extra run is never vacuous, because it cannot pass a node anyway. */
-    private Run ruled(Run run, Proof proof, Strictness strictness) {
-        if (run.isMain() || run.phase() == Phase.STRESS_RUNS) {
-            return run;
-        }
-        Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS
-                ? run.outcome()
-                : ProcessNotes.withoutSlowness(run.outcome());
-        return run.with(Ruling.on(outcome, proof, strictness).withoutRemarks());
     }
 
     /** Drops the history and the trace, unless an explanation or a report may need them. */

@@ -19,8 +19,19 @@ final class ConcurrentRuns {
     /** Runs that end early if their thread is interrupted. */
     @FunctionalInterface
     interface Job {
-        /** @param whenUp to be called, any number of times, once other nodes may start */
-        void run(Runnable whenUp);
+        void run(Turn turn);
+    }
+
+    /** How a job shares the machine with the others. */
+    @FunctionalInterface
+    interface Turn {
+        Turn ALONE = () -> {};
+
+        /** Lets other nodes start. It may be called any number of times. */
+        void nodesAreUp();
+
+        /** Waits for the small runs, if they have begun, because they would disturb a measurement. */
+        default void awaitIdleMachine() {}
     }
 
     private final CountDownLatch mainIsUp = new CountDownLatch(1);
@@ -35,29 +46,63 @@ final class ConcurrentRuns {
     /**
      * Returns when all jobs have ended. If the check is over after one of them, the others are interrupted.
      *
-     * @param main must call its {@code whenUp} unless it ends the check
+     * @param main must call {@link Turn#nodesAreUp} unless it ends the check
      */
     void run(Job main, List<Job> small, BooleanSupplier isOver) {
         try (var threads = Executors.newCachedThreadPool()) {
             var completions = new ExecutorCompletionService<Void>(threads);
             var jobs = new ArrayList<Future<Void>>();
-            jobs.add(completions.submit(() -> main.run(mainIsUp::countDown), null));
             small.forEach(job -> jobs.add(completions.submit(() -> runInTurn(job))));
+            var turn = new MainTurn(List.copyOf(jobs));
+            jobs.add(completions.submit(() -> main.run(turn), null));
             try {
                 for (int ended = 0; ended < jobs.size() && !isOver.getAsBoolean(); ended++) {
-                    completions.take().get();
+                    await(completions.take());
                 }
             } finally {
                 jobs.forEach(job -> job.cancel(true));
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while nodes were running", e);
+            throw interruption(e);
+        }
+    }
+
+    /** Waits for a job, and throws what it threw. */
+    private static void await(Future<Void> job) {
+        try {
+            job.get();
+        } catch (InterruptedException e) {
+            throw interruption(e);
         } catch (ExecutionException e) {
             switch (e.getCause()) {
                 case RuntimeException problem -> throw problem;
                 case Error problem -> throw problem;
                 default -> throw new IllegalStateException(e.getCause());
+            }
+        }
+    }
+
+    private static IllegalStateException interruption(InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new IllegalStateException("interrupted while nodes were running", cause);
+    }
+
+    private final class MainTurn implements Turn {
+        private final List<Future<Void>> small;
+
+        MainTurn(List<Future<Void>> small) {
+            this.small = small;
+        }
+
+        @Override
+        public void nodesAreUp() {
+            mainIsUp.countDown();
+        }
+
+        @Override
+        public void awaitIdleMachine() {
+            if (mainIsUp.getCount() == 0) {
+                small.forEach(ConcurrentRuns::await);
             }
         }
     }

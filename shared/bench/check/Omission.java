@@ -31,14 +31,14 @@ public final class Omission {
         if (request.seeds() instanceof SeedChoice.Listed) {
             causes.add("--seed");
         } else if (request.seeds() instanceof SeedChoice.First(int count) && isFew(count, request)) {
-            causes.add("the limit of " + count + (count == 1 ? " seed" : " seeds"));
+            causes.add("--seeds (or --test-count) " + count);
         }
         return causes;
     }
 
-    /** In real time the default depends on the machine, and may be a single seed, so only more than that is many. */
+    /** In real time the default may be a single seed, but a user who asks for one wants just that run. */
     private static boolean isFew(int seeds, CheckRequest request) {
-        return request.isSimulated() ? seeds < Plan.defaultSeeds(request) : seeds <= Plan.defaultSeeds(request);
+        return seeds == 1 || seeds < Plan.defaultSeeds(request);
     }
 
     /** Returns the line with which a pass says what it left out, and how to get it. */

@@ -19,7 +19,8 @@ public final class OperationCounts {
     /** Kafka's clients crash on purpose. No node can reply to that operation. */
     public static final String CLIENT_CRASH = "crash";
 
-    static final String NEVER_OK = "never ok";
+    public static final String NEVER_OK = "never ok";
+
     static final String UNANSWERED = "unanswered";
 
     private final Map<String, Counts> byType = new TreeMap<>();

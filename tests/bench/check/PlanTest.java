@@ -99,7 +99,7 @@ class PlanTest {
                 .toList();
         Map<String, CheckRequest> less = Map.of(
                 "--seed", plain.with(SeedChoice.only(7)),
-                "the limit of 3 seeds", plain.with(new SeedChoice.First(3)),
+                "--seeds (or --test-count) 3", plain.with(new SeedChoice.First(3)),
                 "--official", CheckRequest.of(plain.subject(), official, List.of()),
                 "--stress", plain.with(Mode.STRESS),
                 "--nemesis", request("4", true, "--nemesis", ""),

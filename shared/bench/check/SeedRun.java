@@ -1,0 +1,91 @@
+package bench.check;
+
+import bench.run.OperationCounts;
+import bench.check.ConcurrentRuns.Turn;
+import bench.check.Plan.Batch;
+import bench.checker.Anomaly;
+import bench.run.Outcome;
+import bench.run.ProcessNotes;
+import bench.run.Proof;
+import bench.run.Ruling;
+import bench.run.RunOptions;
+import bench.run.Strictness;
+import bench.run.Trial;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes one seed's run of a batch, and keeps what its kind can prove. There is no run if the JVM is shutting down.
+ *
+ * @param reportsSource whether a seed that inspects the node also gets the subject's source anomalies
+ */
+record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSource) {
+    /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
+    Optional<Run> run(long seed) {
+        RunSeries series = batch.series();
+        Optional<Run> run = make(series.trial(seed), series.options(seed), seed)
+                .map(made -> ruled(
+                        made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
+        if (run.isEmpty() || run.get().outcome().anomalies().isEmpty()) {
+            return run;
+        }
+        return switch (series.proof()) {
+            case OVERLAP -> withoutOverlap(run.get()).or(() -> run);
+            case SERVICE ->
+                run.map(found -> failsOfficially()
+                        ? found
+                        : found.with(found.outcome().withOnly(List.of())));
+            default -> run;
+        };
+    }
+
+    /** Returns the same seed with one client per node, if that fails too. */
+    private Optional<Run> withoutOverlap(Run overlapping) {
+        RunOptions options = overlapping.options().with("--concurrency 1n");
+        return make(request.trial(options), options, overlapping.seed())
+                .map(run -> ruled(run, Proof.SAFETY, Strictness.DEFAULT))
+                .filter(Run::failed);
+    }
+
+    /** The task allows a slow start, and refusing most requests. So an official run must confirm the finding. */
+    private boolean failsOfficially() {
+        return make(request.trial(RunOptions.NONE), RunOptions.NONE, 1)
+                .map(Run::outcome)
+                .filter(outcome -> outcome.failsFor(OperationCounts.NEVER_OK) || outcome.hasNodeFailure())
+                .isPresent();
+    }
+
+    private Optional<Run> make(Trial trial, RunOptions options, long seed) {
+        boolean inspectsNode = batch.inspectsNode() && seed == batch.seeds().getFirst();
+        boolean hasLimits = batch.series().isMain() && trial == request.trials().getFirst();
+        boolean needsIdleMachine = SideBySide.hasLatencyLimit(trial)
+                || (hasLimits && !request.limits().isEmpty());
+        if (needsIdleMachine) {
+            turn.awaitIdleMachine();
+        }
+        Optional<Outcome> made = request.subject().runner().run(trial, seed, inspectsNode, needsIdleMachine ? () -> {} : turn::nodesAreUp);
+        if (made.isEmpty()) {
+            return Optional.empty();
+        }
+        var run = new Run(batch.phase(), batch.series().isMain(), trial, options, made.get());
+        Run limited = hasLimits ? run.within(request.limits()) : run;
+        Outcome outcome = limited.outcome();
+        if (inspectsNode && reportsSource) {
+            for (Anomaly anomaly : request.subject().sourceAnomalies()) {
+                outcome = outcome.with(request.strictness().apply(anomaly));
+            }
+        }
+        return Optional.of(limited.with(outcome));
+    }
+
+    /** A small or extra run is never vacuous, because it cannot pass a node anyway. */
+    private Run ruled(Run run, Proof proof, Strictness strictness) {
+        if (run.isMain() || run.phase() == Phase.STRESS_RUNS) {
+            return run;
+        }
+        Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS
+                ? run.outcome()
+                : ProcessNotes.withoutSlowness(run.outcome());
+        return run.with(Ruling.on(outcome, proof, strictness).withoutRemarks());
+    }
+}
