@@ -62,8 +62,8 @@ final class ProcessOptions {
             paramLabel = "N",
             description =
                     "With processes: how many seeds run at the same time. Default: up to 4, as far as the cores allow;"
-                            + " 1 with a --log option. With --jobs 1 or such an option, the small runs come first instead of running beside"
-                            + " the others.")
+                            + " 1 with a --log option. With 1, the small runs come first instead of running beside the"
+                            + " others.")
     private Integer jobs;
 
     @Mixin

@@ -23,7 +23,8 @@ public record PlatformName(String learner, String key, String prefix, String fil
 
     /** {@code lovelaceada_LATE_101_5001_Stage1.java}, where 101 is the learner and 5001 the file. */
     private static final Pattern CANVAS = Pattern.compile(
-            "(?<prefix>(?<key>(?<learner>[^\\p{Lu}\\s.]+?)(_LATE)?_\\d+))(_\\d+_|_(?=(text|link)\\.html$))(?<file>.+)");
+            "(?<prefix>(?<key>(?<learner>[^\\p{Lu}\\s.]+?)(_LATE)?_[1-9]\\d*))"
+            + "(_[1-9]\\d*_|_(?=(text|link)\\.html$))(?<file>.+)");
 
     /** With anonymous grading, a code takes the place of the learner's name and number. */
     private static final Pattern ANONYMOUS_CANVAS =
@@ -38,9 +39,14 @@ public record PlatformName(String learner, String key, String prefix, String fil
                         parts.group("learner"), parts.group("key"), parts.group("prefix"), parts.group("file")));
     }
 
+    /** Returns the path without a last name that every learner has, such as that of {@code class/ada/workshop}. */
+    public static String ownFolder(String path) {
+        return path.replaceFirst("(?<=[^./\\\\])([/\\\\](workshop|src))+$", "");
+    }
+
     /** Returns the learner's name in the path of their folder or zip. */
     public static String learnerIn(String path) {
-        String[] names = ("//" + path).split("[/\\\\]");
+        String[] names = ("//" + ownFolder(path)).split("[/\\\\]");
         if (names.length == 0) {
             return path;
         }

@@ -28,7 +28,7 @@ public final class Workspace {
     public static final String DEFAULT_FOLDER = WorkspaceSearch.DEFAULT_FOLDER;
 
     /** Holds what belongs to this machine only: the lock file, and the path of the course. */
-    static final String STATE_FOLDER = ".workshop";
+    public static final String STATE_FOLDER = ".workshop";
 
     private static final String PROGRAM_FOLDER = ".gossip-glomers";
 

@@ -10,10 +10,13 @@ import java.util.List;
  * rows, and every verb then makes them. To add a kind of run:
  *
  * <ol>
- *   <li>For a race, add a line to one of the lists of races, which allots its seeds. Otherwise declare a {@link RunKind}
- *       with seeds from 301 up, and pass it to {@code withRuns} in {@link Stages}.
- *   <li>Try its options with {@code ./jbang check STAGE OPTIONS --seeds 10}. The task must allow what they do to a node.
- *   <li>Run {@code ./jbang test PlanTest}, which fails if two rows of a stage share a seed, and update its counts.
+ *   <li>For a race, add a line to the end of a list of races, which allots its seeds. Otherwise declare a {@link RunKind}
+ *       with seeds from 301 up, and pass it to {@code withRuns} in {@link Stages}. Most are {@code SMALL_AND_TUNED}
+ *       and prove {@code SAFETY}. Give a program seeds only of a run with at most ten seconds of load.
+ *   <li>Try its options with {@code ./jbang check STAGE OPTIONS --seeds 10}. The task must allow what they do to a node,
+ *       so the solution must not fail. It may be vacuous. A passing check does not list these runs, so try a wrong node too.
+ *   <li>Run {@code ./jbang test PlanTest}, which fails if two rows of a stage share a seed, or if it counts that
+ *       stage's runs and needs the new number.
  * </ol>
  */
 final class RunKinds {

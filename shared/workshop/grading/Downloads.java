@@ -1,5 +1,9 @@
 package workshop.grading;
 
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
@@ -20,7 +24,7 @@ import workshop.PlatformName;
 
 /** Splits what the instructor names into learners: a folder or a zip holds one learner's work, or a whole class's. */
 final class Downloads {
-    private static final Pattern PART_OF_WORKSPACE = Pattern.compile("(?i)src|given|versions|shared|.*\\.java");
+    private static final Pattern PART_OF_WORKSPACE = Pattern.compile("(?i)src|given|versions|shared");
 
     /**
      * What one learner handed in.
@@ -39,11 +43,12 @@ final class Downloads {
 
     static List<HandIn> split(List<Path> paths, Archives archives) {
         var downloads = new Downloads(archives);
-        paths.forEach(downloads::add);
+        paths.forEach(path -> downloads.add(path, paths.size() == 1));
         return List.copyOf(downloads.handIns.values());
     }
 
-    private void add(Path path) {
+    /** @param isAlone false for one of several paths. Such a zip is a class only if a platform has named its parts. */
+    private void add(Path path, boolean isAlone) {
         String shown = path.toString().isEmpty() ? "." : path.toString();
         String name = String.valueOf(path.toAbsolutePath().normalize().getFileName());
         if (Archives.CLUTTER.matcher(name).find()) {
@@ -58,7 +63,7 @@ final class Downloads {
             }
             boolean isZip = !isFolder && files.getFirst().hasExtension(".zip") && Files.isRegularFile(path);
             List<Entry> contents = isZip ? archives.list(path) : files;
-            if (!addClass(shown, contents, isZip)) {
+            if (!addClass(shown, contents, isZip && isAlone)) {
                 addLearner(shown, name, contents);
             }
         } catch (IOException e) {
@@ -70,10 +75,10 @@ final class Downloads {
     }
 
     /** Returns false if these are the files of one learner. */
-    private boolean addClass(String folder, List<Entry> files, boolean isZip) {
+    private boolean addClass(String folder, List<Entry> files, boolean isOnlyZip) {
         Map<String, List<Entry>> parts =
                 files.stream().collect(Collectors.groupingBy(Entry::top, TreeMap::new, Collectors.toList()));
-        if (isClass(folder, parts, isZip)) {
+        if (isClass(folder, parts, isOnlyZip)) {
             parts.forEach((name, ofPart) -> addLearner(
                     folder + "/" + name,
                     name,
@@ -87,10 +92,10 @@ final class Downloads {
                 && addClass(
                         folder + "/" + files.getFirst().top(),
                         files.stream().map(Entry::belowTop).toList(),
-                        isZip);
+                        isOnlyZip);
     }
 
-    private static boolean isClass(String folder, Map<String, List<Entry>> parts, boolean isZip) {
+    private static boolean isClass(String folder, Map<String, List<Entry>> parts, boolean isOnlyZip) {
         long fromPlatform = parts.keySet().stream()
                 .filter(name -> PlatformName.of(name).isPresent())
                 .count();
@@ -100,11 +105,27 @@ final class Downloads {
         if (parts.isEmpty() || parts.keySet().stream().anyMatch(PART_OF_WORKSPACE.asMatchPredicate())) {
             return false;
         }
-        long withWork = parts.values().stream()
-                .filter(files ->
-                        files.stream().anyMatch(file -> file.hasExtension(".java") || file.hasExtension(".zip")))
-                .count();
-        return folder.endsWith(PlatformName.CLASSROOM_SUFFIX) || (isZip && withWork > 1);
+        return folder.endsWith(PlatformName.CLASSROOM_SUFFIX) || (isOnlyZip && haveLikeWork(parts.values()));
+    }
+
+    /** Classmates hand in zips, or files of the same name. One learner's folders for different exercises do not. */
+    private static boolean haveLikeWork(Collection<List<Entry>> parts) {
+        Set<String> seen = new HashSet<>();
+        long withWork = 0;
+        boolean isAlike = false;
+        for (List<Entry> part : parts) {
+            Set<String> sources = part.stream()
+                    .filter(file -> file.hasExtension(".java") && !file.folder().isEmpty())
+                    .map(Entry::name)
+                    .collect(Collectors.toSet());
+            boolean hasZip = part.stream().anyMatch(file -> file.hasExtension(".zip"));
+            if (hasZip || !sources.isEmpty()) {
+                withWork++;
+            }
+            isAlike |= hasZip || !Collections.disjoint(seen, sources);
+            seen.addAll(sources);
+        }
+        return withWork > 1 && isAlike;
     }
 
     /** A platform may spread one learner's work over several files and folders, which are joined here. */

@@ -1,5 +1,6 @@
 package workshop.grading;
 
+import workshop.PlatformName;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.source.NodeFiles;
@@ -25,7 +26,7 @@ record FeedbackFolder(Path path) {
     }
 
     private static String claimName(Downloads.HandIn handIn, Set<String> taken) {
-        String plain = handIn.folder()
+        String plain = PlatformName.ownFolder(handIn.folder())
                 .replaceAll("(?i).*[/\\\\]|\\.zip$|_assignsubmission.*", "")
                 .replaceAll("[^\\p{L}\\d_-]+", "-");
         if (!UTF_8.name().equals(System.getProperty("sun.jnu.encoding"))) {

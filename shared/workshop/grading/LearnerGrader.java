@@ -100,6 +100,9 @@ final class LearnerGrader implements Verifier, AutoCloseable {
                 var lines = new ArrayList<>(List.of("Failed run: " + failed.run()));
                 failed.problems().forEach(problem -> lines.add(problem.anomaly() + ": " + problem.example()));
                 lines.add("");
+                if (!result.explanation().isEmpty()) {
+                    lines.add("The trace may be of a smaller run, whose values, clients and times differ.");
+                }
                 lines.addAll(result.explanation());
                 yield lines;
             }

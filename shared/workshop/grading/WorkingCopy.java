@@ -1,5 +1,8 @@
 package workshop.grading;
 
+import workshop.Workspace;
+import java.util.Optional;
+import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -50,8 +53,12 @@ final class WorkingCopy {
         }
         for (Exercise exercise : catalog.exercises()) {
             if (answers.containsKey(exercise.id())) {
-                copySurroundings(answers.get(exercise.id()));
+                copySurroundings(answers.get(exercise.id()).folder());
             }
+        }
+        if (answers.isEmpty() && workspace().isPresent()) {
+            copySurroundings(workspace().get() + "src/");
+            Files.createDirectories(folder.resolve(Workspace.STATE_FOLDER));
         }
         noteUnused(catalog);
     }
@@ -68,8 +75,16 @@ final class WorkingCopy {
         return folder;
     }
 
+    /** A workspace without an answer is not empty: it gets a row of exercises that were not started. */
     boolean isEmpty() {
-        return answers.isEmpty();
+        return answers.isEmpty() && workspace().isEmpty();
+    }
+
+    private Optional<String> workspace() {
+        return files.stream()
+                .filter(file -> file.name().equals("progress.json") && !NO_ANSWERS.matcher(file.path()).find())
+                .map(Entry::folder)
+                .findFirst();
     }
 
     Entry answer(Exercise exercise) {
@@ -127,12 +142,11 @@ final class WorkingCopy {
         return file.name().matches(name) && !NO_ANSWERS.matcher(file.path()).find();
     }
 
-    /** The answer's folder becomes {@code src}, and the files around it keep their places relative to it. */
-    private void copySurroundings(Entry answer) throws IOException {
-        String source = answer.folder();
+    /** This folder of answers becomes {@code src}, and the files around it keep their places relative to it. */
+    private void copySurroundings(String source) throws IOException {
         String root = source.replaceFirst("[^/]+/$", "");
         for (Entry file : files) {
-            if (!file.path().startsWith(root) || recognised.contains(file)) {
+            if (!file.path().startsWith(root) || answers.containsValue(file)) {
                 continue;
             }
             String path = file.path().startsWith(source)
@@ -142,11 +156,22 @@ final class WorkingCopy {
                 String plain = COPY_NUMBER.matcher(file.path()).replaceFirst("");
                 boolean isRenamed = !plain.equals(file.path())
                         && files.stream().map(Entry::path).noneMatch(plain::equals);
+                noteClash(Path.of(path), file);
                 write(Path.of(path), read(file));
                 if (isRenamed) {
                     write(Path.of(COPY_NUMBER.matcher(path).replaceFirst("")), read(file));
                 }
             }
+        }
+    }
+
+    /** All exercises share one copy, so two helpers of one name cannot both be in it. */
+    private void noteClash(Path path, Entry file) throws IOException {
+        Path earlier = folder.resolve(path);
+        boolean isHelper = file.hasExtension(".java") && !recognised.contains(file);
+        if (isHelper && Files.isRegularFile(earlier) && !Arrays.equals(Files.readAllBytes(earlier), read(file))) {
+            recognised.add(file);
+            notes.add(file.path() + " was not used, because another file of that name came first.");
         }
     }
 

@@ -111,8 +111,12 @@ class PlanTest {
         });
     }
 
+    static List<String> stages() {
+        return Stage.ALL.stream().map(Stage::id).toList();
+    }
+
     @ParameterizedTest
-    @MethodSource("tasks.TaskTextTest#stages")
+    @MethodSource("stages")
     void noTwoRowsOfAStageShareASeed(String stage) {
         List<Long> seeds = Stages.find(stage).orElseThrow().kinds().stream()
                 .flatMap(kind -> Stream.concat(kind.seeds(true).stream(), kind.seeds(false).stream())

@@ -40,18 +40,48 @@ class IntakeTest {
         anon_a1B2c_51_Stage1.java                       | LATE_anon_Zz9_52_Stage1.java            | anon_Zz9,anon_a1B2c
         hw-submissions/hw-ada/src/Stage1.java           | hw-submissions/hw-bo/README.md          | ada,bo
         class/ada/Stage1.java                           | class/bo/src/Stage1.java                | ada,bo
+        ex1/Stage1.java                                 | ex3a/Stage3a.java                       | download
+        hw1_2027_01_eli.zip                             | hw1_2027_01_flo.zip | hw1_2027_01_eli,hw1_2027_01_flo
         workshop/src/Stage1.java                        | __MACOSX/workshop/src/._Stage1.java     | download
         """)
     void splitsADownloadIntoLearners(String first, String second, String names) throws IOException {
         Path zip = Files.write(temp.resolve("download.zip"), zip(Map.of(first, CODE, second, CODE)));
 
+        assertEquals(List.of(names.split(",")), learners(zip));
+    }
+
+    @Test
+    void oneOfSeveralPathsIsOneLearnerAndIsNotNamedWorkshop() throws IOException {
+        Path ada = Files.write(temp.resolve("ada.zip"), zip(Map.of("new/Stage1.java", CODE, "old/Stage1.java", CODE)));
+        Path bo = Files.createDirectories(temp.resolve("bo/workshop"));
+
+        assertEquals(List.of("ada", "bo"), learners(ada, bo));
+    }
+
+    @Test
+    void aBareFileDoesNotMakeAClassOneLearner() throws IOException {
+        Map<String, byte[]> files = Map.of("gil/Stage1.java", CODE, "hana/Stage1.java", CODE, "ivo-Stage1.java", CODE);
+
+        assertEquals(List.of("gil", "hana", "ivo-Stage1.java"), learners(Files.write(temp.resolve("all.zip"), zip(files))));
+    }
+
+    private List<String> learners(Path... paths) throws IOException {
         try (var archives = new Archives(temp)) {
-            assertEquals(
-                    List.of(names.split(",")),
-                    Downloads.split(List.of(zip), archives).stream()
-                            .map(Downloads.HandIn::name)
-                            .toList());
+            return Downloads.split(List.of(paths), archives).stream().map(Downloads.HandIn::name).toList();
         }
+    }
+
+    @Test
+    void keepsAHelperThatIsNamedLikeItsExerciseAndNamesOneThatClashes() throws IOException {
+        WorkingCopy copy = copy(Map.of(
+                "a/src/Stage1.java", CODE,
+                "a/src/Stage1_Util.java", new byte[1],
+                "a/src/Util.java", new byte[1],
+                "b/src/Stage2.java", CODE,
+                "b/src/Util.java", new byte[2]));
+
+        assertEquals(1, Files.size(copy.folder().resolve("src/Stage1_Util.java")));
+        assertContains(String.join(" ", copy.notes()), "b/src/Util.java was not used");
     }
 
     @Test
