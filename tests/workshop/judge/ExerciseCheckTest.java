@@ -1,5 +1,8 @@
 package workshop.judge;
 
+import bench.check.Plan;
+import bench.check.Phase;
+import bench.check.Monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -214,7 +217,7 @@ class ExerciseCheckTest {
         Target target = Target.named("8a");
         CheckRequest request =
                 ExerciseCheck.request(Subject.simulated(target, NodeSource.read(target.file())), "8a", List.of());
-        CheckResult result = Checks.run(request.with(CheckRequest.Mode.OFFICIAL).with(SeedChoice.only(1)));
+        CheckResult result = Checks.run(Plan.of(request).only(Phase.OFFICIAL_RUNS, 1, false), Monitor.silent());
 
         String replay = result.replay(result.decisiveRun().orElseThrow());
 

@@ -133,10 +133,13 @@ record MissingValue(
         Cell cell = gain.cell();
         facts.say("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
         Collection<StoreRead> others = read.storeReads();
+        // The handler that wrote the key may have read it first, which says nothing about how the readers name it.
+        Optional<TracedMessage> storing = memory.graph().messageOf(gain.event());
         List<TracedMessage> earlierReads = memory.reads().stream()
                 .filter(each -> each.cell().equals(cell) && each.time() < read.end())
                 .map(StoreRead::request)
                 .filter(request -> request.src().equals(read.author()))
+                .filter(request -> request.sender().isEmpty() || !request.sender().equals(storing.flatMap(TracedMessage::sender)))
                 .toList();
         if (!earlierReads.isEmpty()) {
             // The node has read this very key before, so the way in which it builds the name is not at fault.
@@ -146,7 +149,7 @@ record MissingValue(
                     + Words.some(
                             others.stream().map(each -> Words.quote(each.cell().name()))));
             why().sent(others.iterator().next().request(), "key");
-            memory.graph().messageOf(gain.event()).ifPresent(write -> why().sent(write, "key"));
+            storing.ifPresent(write -> why().sent(write, "key"));
             others.stream().limit(2).forEach(each -> facts.show(each.request().sent()));
         }
     }
