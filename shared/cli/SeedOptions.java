@@ -15,8 +15,9 @@ final class SeedOptions {
             paramLabel = "N",
             description =
                     "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
-                            + " nodes. Default: up to 20, stopping at the first that fails; with processes as many"
-                            + " as --jobs; 1 for stage 7. With fewer, the small and extra runs are left out. Otherwise a small run that fails ends the check.")
+                            + " nodes. Default: up to 20, stopping at the first that fails; with processes as many as"
+                            + " --jobs; 1 for stage 7. With fewer, the small and extra runs are left out. Otherwise a"
+                            + " small run that fails ends the check.")
     private Integer seedCount;
 
     @Option(

@@ -22,9 +22,9 @@ public record PlatformName(String learner, String key, String prefix, String fil
             Pattern.compile("(?<prefix>(?<key>(?<learner>.+?)(_\\d+)?)_assignsubmission_[a-z]+)_?(?<file>.*)");
 
     /** {@code lovelaceada_LATE_101_5001_Stage1.java}, where 101 is the learner and 5001 the file. */
-    private static final Pattern CANVAS = Pattern.compile(
-            "(?<prefix>(?<key>(?<learner>[^\\p{Lu}\\s.]+?)(_LATE)?_[1-9]\\d*))"
-            + "(_[1-9]\\d*_|_(?=(text|link)\\.html$))(?<file>.+)");
+    private static final Pattern CANVAS =
+            Pattern.compile("(?<prefix>(?<key>(?<learner>[^\\p{Lu}\\s.]+?)(_LATE)?_[1-9]\\d*))"
+                    + "(_[1-9]\\d*_|_(?=(text|link)\\.html$))(?<file>.+)");
 
     /** With anonymous grading, a code takes the place of the learner's name and number. */
     private static final Pattern ANONYMOUS_CANVAS =

@@ -1,9 +1,9 @@
 package bench.check;
 
-import bench.run.OperationCounts;
 import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.checker.Anomaly;
+import bench.run.OperationCounts;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
 import bench.run.Proof;
@@ -32,9 +32,8 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         return switch (series.proof()) {
             case OVERLAP -> withoutOverlap(run.get()).or(() -> run);
             case SERVICE ->
-                run.map(found -> failsOfficially()
-                        ? found
-                        : found.with(found.outcome().withOnly(List.of())));
+                run.map(found ->
+                        failsOfficially() ? found : found.with(found.outcome().withOnly(List.of())));
             default -> run;
         };
     }
@@ -63,7 +62,9 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         if (needsIdleMachine) {
             turn.awaitIdleMachine();
         }
-        Optional<Outcome> made = request.subject().runner().run(trial, seed, inspectsNode, needsIdleMachine ? () -> {} : turn::nodesAreUp);
+        Optional<Outcome> made = request.subject()
+                .runner()
+                .run(trial, seed, inspectsNode, needsIdleMachine ? () -> {} : turn::nodesAreUp);
         if (made.isEmpty()) {
             return Optional.empty();
         }

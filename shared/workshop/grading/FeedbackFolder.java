@@ -1,6 +1,5 @@
 package workshop.grading;
 
-import workshop.PlatformName;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.source.NodeFiles;
@@ -11,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import workshop.PlatformName;
 import workshop.TextFiles;
 
 /** Where one learner's feedback goes: their page, and the files that replay commands need. */

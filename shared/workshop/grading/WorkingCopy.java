@@ -1,8 +1,5 @@
 package workshop.grading;
 
-import workshop.Workspace;
-import java.util.Optional;
-import java.util.Arrays;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -10,16 +7,19 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import workshop.ExerciseSource;
 import workshop.TextFiles;
+import workshop.Workspace;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 
@@ -82,7 +82,8 @@ final class WorkingCopy {
 
     private Optional<String> workspace() {
         return files.stream()
-                .filter(file -> file.name().equals("progress.json") && !NO_ANSWERS.matcher(file.path()).find())
+                .filter(file -> file.name().equals("progress.json")
+                        && !NO_ANSWERS.matcher(file.path()).find())
                 .map(Entry::folder)
                 .findFirst();
     }

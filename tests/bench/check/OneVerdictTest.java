@@ -1,6 +1,7 @@
 package bench.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import bench.check.CheckRequest.Mode;
 import bench.source.NodeSource;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.EditedSolution;
 import testing.FullRun;
+import workshop.Setup;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 import workshop.judge.ExerciseCheck;
@@ -31,6 +34,12 @@ import workshop.judge.Submission;
 class OneVerdictTest {
     @TempDir
     private Path folder;
+
+    /** Without the kernel beside it, {@code check --strict} would fail every node for its header. */
+    @BeforeEach
+    void createWorkspace() throws IOException {
+        Setup.run(Path.of(""), folder);
+    }
 
     record Sample(String name, String stage, boolean isCorrect, EditedSolution node) {
         @Override
@@ -50,7 +59,11 @@ class OneVerdictTest {
     static List<Sample> samples() throws SourceProblem {
         return List.of(
                 new Sample("an older write lands last", "4", false, unorderedWrites()),
-                new Sample("sends each value once", "3c", false, EditedSolution.ofFile("challenges/3b.java")),
+                new Sample(
+                        "sends each value once",
+                        "3c",
+                        false,
+                        EditedSolution.ofFile("challenges/exercises/3c-broadcast.java")),
                 new Sample(
                         "steps over a hole",
                         "5c",
@@ -104,10 +117,12 @@ class OneVerdictTest {
                 .withAssignment(assignment)
                 .find("4-slow")
                 .orElseThrow();
-        Path file = unorderedWrites().writeTo(folder);
+        Path file = EditedSolution.of("4")
+                .replacing("ownSlotLock.run(() -> addToOwnSlot(request.delta()));", "addToOwnSlot(request.delta());")
+                .writeTo(folder);
 
         Check.line("check --strict --rate 5 --seeds 3", file).passesWith("left out: the small runs");
-        assertEquals(false, passesCommandOfTask(exercise, file));
+        assertFalse(passesCommandOfTask(exercise, file));
     }
 
     @Test

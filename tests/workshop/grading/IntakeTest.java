@@ -62,12 +62,15 @@ class IntakeTest {
     void aBareFileDoesNotMakeAClassOneLearner() throws IOException {
         Map<String, byte[]> files = Map.of("gil/Stage1.java", CODE, "hana/Stage1.java", CODE, "ivo-Stage1.java", CODE);
 
-        assertEquals(List.of("gil", "hana", "ivo-Stage1.java"), learners(Files.write(temp.resolve("all.zip"), zip(files))));
+        assertEquals(
+                List.of("gil", "hana", "ivo-Stage1.java"), learners(Files.write(temp.resolve("all.zip"), zip(files))));
     }
 
     private List<String> learners(Path... paths) throws IOException {
         try (var archives = new Archives(temp)) {
-            return Downloads.split(List.of(paths), archives).stream().map(Downloads.HandIn::name).toList();
+            return Downloads.split(List.of(paths), archives).stream()
+                    .map(Downloads.HandIn::name)
+                    .toList();
         }
     }
 

@@ -1,8 +1,5 @@
 package workshop.judge;
 
-import bench.check.Plan;
-import bench.check.Phase;
-import bench.check.Monitor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -11,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
 import bench.check.Checks;
-import bench.check.SeedChoice;
+import bench.check.Monitor;
+import bench.check.Phase;
+import bench.check.Plan;
 import bench.check.Subject;
 import bench.check.Target;
 import bench.source.NodeSource;

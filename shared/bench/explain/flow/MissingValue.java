@@ -133,18 +133,22 @@ record MissingValue(
         Cell cell = gain.cell();
         facts.say("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
         Collection<StoreRead> others = read.storeReads();
+        if (!cell.isInStore() || others.isEmpty()) {
+            return;
+        }
         // The handler that wrote the key may have read it first, which says nothing about how the readers name it.
         Optional<TracedMessage> storing = memory.graph().messageOf(gain.event());
         List<TracedMessage> earlierReads = memory.reads().stream()
                 .filter(each -> each.cell().equals(cell) && each.time() < read.end())
                 .map(StoreRead::request)
                 .filter(request -> request.src().equals(read.author()))
-                .filter(request -> request.sender().isEmpty() || !request.sender().equals(storing.flatMap(TracedMessage::sender)))
+                .filter(request ->
+                        request.sender().isEmpty() || !request.sender().equals(storing.flatMap(TracedMessage::sender)))
                 .toList();
         if (!earlierReads.isEmpty()) {
             // The node has read this very key before, so the way in which it builds the name is not at fault.
             whyNot().ifPresent(whyNot -> whyNot.remembered(read.tasks(), earlierReads));
-        } else if (cell.isInStore() && !others.isEmpty()) {
+        } else {
             facts.say("It read "
                     + Words.some(
                             others.stream().map(each -> Words.quote(each.cell().name()))));
