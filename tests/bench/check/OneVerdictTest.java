@@ -118,7 +118,11 @@ class OneVerdictTest {
                 .find("4-slow")
                 .orElseThrow();
         Path file = EditedSolution.of("4")
-                .replacing("ownSlotLock.run(() -> addToOwnSlot(request.delta()));", "addToOwnSlot(request.delta());")
+                .replacing("ownSlotLock.run(() -> addToOwnSlot(request.delta()));", """
+                    var updated = new Slot(ownSlot.sum() + request.delta(), "");
+                    slots.write(id(), updated);
+                    ownSlot = updated;
+                    """)
                 .writeTo(folder);
 
         Check.line("check --strict --rate 5 --seeds 3", file).passesWith("left out: the small runs");
