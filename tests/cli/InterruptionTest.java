@@ -32,7 +32,7 @@ final class InterruptionTest {
             new java.io.File("%s/it").mkdir();
             return new EchoOk("wrong");
             """.formatted(begun()));
-        var told = endCheck(node.toString(), MANY_SEEDS);
+        var told = endCheck(node.toString(), MANY_SEEDS, "--time-limit=10");
         assertTrue(told.matches("(?s).*1-test\\.java +fail +[1-9].* replay: .*Interrupted\\. .*"), told);
     }
 
