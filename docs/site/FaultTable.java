@@ -33,11 +33,18 @@ record FaultTable(Path root, StageScores compared) {
     }
 
     private static String faults(Score score) {
+        return score.failedUnder().isEmpty() ? whatBreaks(score) : "_" + whatBreaks(score) + "_";
+    }
+
+    static String whatBreaks(Score score) {
+        if (!score.isCorrect()) {
+            return "needs no added fault";
+        }
         List<String> phrases = Stream.of(Fault.values())
                 .filter(fault -> score.failedUnder().contains(fault.word()))
                 .map(FaultTable::phrase)
                 .toList();
-        return phrases.isEmpty() ? "nothing that was tried" : "_" + String.join("; ", phrases) + "_";
+        return phrases.isEmpty() ? "nothing that was tried" : String.join("; ", phrases);
     }
 
     private static String phrase(Fault fault) {

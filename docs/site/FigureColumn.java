@@ -91,9 +91,16 @@ record FigureColumn(
                                 Comparator.comparing(score -> -score.codeLines())),
                         ranked(
                                 "durability",
-                                "a write survives",
+                                "survives a crash of",
                                 score -> Bar.ofWords(durability(score)),
                                 Comparator.comparing(score -> DURABILITIES.indexOf(score.durability()))),
+                        ranked(
+                                "breaks",
+                                "what breaks it",
+                                score -> Bar.ofWords(FaultTable.whatBreaks(score)),
+                                Comparator.comparing(Score::isCorrect)
+                                        .thenComparing(
+                                                score -> -score.failedUnder().size())),
                         yesOrNo("loss", "survives lost messages", FigureColumn::survivesLoss))
                 .forEach(column -> columns.put(column.key, column));
         scores.experiments().figures().forEach((key, each) -> columns.put(key, ofExperiment(key, each, scores)));
@@ -145,9 +152,9 @@ record FigureColumn(
 
     private static String durability(Score score) {
         return switch (score.durability()) {
-            case "no" -> "no crash";
-            case "one crash" -> "a crash of one node";
-            case "all crash" -> "a crash of all nodes";
+            case "no" -> "no node";
+            case "one crash" -> "one node";
+            case "all crash" -> "all nodes";
             default -> score.durability();
         };
     }

@@ -101,7 +101,7 @@ record FigureTable(
         if (!fact.isTrueOf(bar, 100 * (bar.length() / before.length() - 1))) {
             throw problem(
                     ":%s: says \"%s\", but that goes from %s to %s (%s). Correct the chapter, or measure more :seeds:"
-                            .formatted(attribute, fact, before.text(), bar.text(), bar.remark()));
+                            .formatted(attribute, fact, before.text(), bar.text(), bar.change()));
         }
     }
 
@@ -114,9 +114,9 @@ record FigureTable(
         String key = finding().keyDesign();
         var lines = new ArrayList<BarTable.Line>();
         for (Row row : rows) {
-            boolean isKey = isLadder() && row.score.name().equals(key);
+            BarTable.Mark mark = row.step.map(step -> mark(step, key)).orElse(BarTable.Mark.NONE);
             List<Bar> bars = columns.stream().map(column -> bar(row, column)).toList();
-            lines.add(new BarTable.Line(label(row), note(row, isKey), row.branch, isKey, bars));
+            lines.add(new BarTable.Line(label(row), note(row, mark), row.branch, mark, !row.score.isCorrect(), bars));
         }
         return new BarTable(columns.stream().map(FigureColumn::head).toList(), lines);
     }
@@ -140,11 +140,20 @@ record FigureTable(
         return row.score.isAnswer() ? "This chapter's solution" : file(row).idea();
     }
 
-    private static String note(Row row, boolean isKey) {
-        if (row.score.isAnswer() && row.step.isPresent()) {
-            return isKey ? "Key change, and this chapter's solution" : "This chapter's solution";
+    private static BarTable.Mark mark(Ladder.Step step, String keyDesign) {
+        if (step.isTrap()) {
+            return BarTable.Mark.TRAP;
         }
-        return isKey ? "Key change" : "";
+        return step.design().equals(keyDesign) ? BarTable.Mark.KEY : BarTable.Mark.NONE;
+    }
+
+    private static String note(Row row, BarTable.Mark mark) {
+        boolean reachesSolution = row.score.isAnswer() && row.step.isPresent();
+        return switch (mark) {
+            case TRAP -> "The trap";
+            case KEY -> reachesSolution ? "Key change, and this chapter's solution" : "Key change";
+            case NONE -> reachesSolution ? "This chapter's solution" : "";
+        };
     }
 
     private BrokenBook problem(String message) {

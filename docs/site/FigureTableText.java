@@ -14,7 +14,7 @@ import score.Branch;
 
 /**
  * Writes a {@link FigureTable} as AsciiDoc. On the site its cells hold bars, which fold on a phone as a picture cannot.
- * In the repository it is a plain table, below the picture of a ladder.
+ * In the repository it is a plain table. A ladder's is folded, below its picture.
  */
 final class FigureTableText {
     private static final Path CHAPTERS = Path.of("challenges");
@@ -22,6 +22,17 @@ final class FigureTableText {
     private static final double LANE_WIDTH = 1.5;
 
     private static final String NO_BREAK = "\u00a0";
+
+    /** A picture's own title would stand below it. */
+    private static final String DRAWN_LADDER = """
+        **%s** %s
+
+        image::%s["The next table, with a bar for each figure"]
+        .The figures as text, with links to the code
+        [%%collapsible]
+        ====
+        %s====
+        """;
 
     private final FigureTable table;
     private final BarTable bars;
@@ -34,16 +45,18 @@ final class FigureTableText {
     }
 
     String adoc() {
-        var text = new StringBuilder();
+        String finding = table.finding().sentence();
+        String links = "xref:%1$s#method[How we measure], xref:%1$s#stage-%2$s[full scores]."
+                .formatted("../docs/measured/scores.adoc", table.measured().stage());
         if (table.isLadder() && !isForPress) {
             String picture = CHAPTERS.relativize(table.picture()).toString().replace('\\', '/');
-            text.append("image::%s[\"The next table, with a bar for each figure\"]\n\n".formatted(picture));
+            return DRAWN_LADDER.formatted(finding, links, picture, cells());
         }
-        text.append(".%s xref:../docs/measured/scores.adoc#method[How we measure],"
-                        .formatted(table.finding().sentence()))
-                .append(" xref:../docs/measured/scores.adoc#stage-%s[full scores].\n"
-                        .formatted(table.measured().stage()))
-                .append(isForPress ? "[.bars," : "[")
+        return "." + finding + " " + links + "\n" + cells();
+    }
+
+    private String cells() {
+        var text = new StringBuilder(isForPress ? "[.bars," : "[")
                 .append("caption=\"\",cols=\"8%s\",options=\"header\"]\n|===\n|design"
                         .formatted(",3".repeat(bars.columns().size())));
         bars.columns().forEach(column -> text.append(" |").append(heading(column)));
@@ -101,7 +114,10 @@ final class FigureTableText {
 
     private static Element branch(BarTable.Line line) {
         Branch branch = line.branch();
-        Element tree = new Element("span").addClass(line.isKey() ? "branch key" : "branch");
+        Element tree = new Element("span").addClass("branch");
+        if (line.mark() != BarTable.Mark.NONE) {
+            tree.addClass(line.mark().name().toLowerCase(Locale.ROOT));
+        }
         tree.attr("style", "--lane: " + branch.lane());
         tree.appendElement("span").addClass("indent").text(branch.indent());
         Element svg = tree.appendElement("svg").attr("aria-hidden", "true");
@@ -135,7 +151,7 @@ final class FigureTableText {
         Bar bar = bars.lines().get(row).bars().get(column);
         BarTable.Column head = bars.columns().get(column);
         boolean isFlaw = table.columns().get(column) == FigureColumn.VERDICT
-                && !table.rows().get(row).score().isCorrect();
+                && bars.lines().get(row).isFlawed();
         var classes = new ArrayList<>(List.of("entry", bar.role(), isFlaw ? "flaw" : ""));
         String limitText = head.limit().isPresent() ? ", " + head.limitText() : "";
         Element cell = new Element("span").attr("data-column", head.heading() + limitText);
@@ -149,7 +165,7 @@ final class FigureTableText {
                             .addClass("limit")
                             .attr("style", "left: " + percent(column, limit)));
         }
-        String remark = published(row, column).orElse(bar.remark().replace(" %", NO_BREAK + "%"));
+        String remark = published(row, column).orElse(bar.change().replace(" %", NO_BREAK + "%"));
         if (!remark.isEmpty()) {
             cell.appendText(" ").appendElement("span").addClass("change").text(remark);
         }

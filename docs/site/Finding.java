@@ -11,7 +11,7 @@ import score.ChapterHeader;
 
 /**
  * What a {@link FigureTable} shows, in one sentence, with the facts on which that rests. The book does not build if the
- * figures contradict one of them. For the table {@code main}, a chapter's header has:
+ * figures contradict one of them. For the table {@code main}, a chapter has:
  *
  * <pre>
  * :finding-main: Batching cuts the messages tenfold, and delays values.
@@ -20,7 +20,8 @@ import score.ChapterHeader;
  *
  * <p>A fact names a design, a {@linkplain FigureColumn column}, and what the cell shows: {@code better}, {@code worse},
  * {@code same}, a change within a range of percentages, or {@code is} and its text. A change is that from the design's
- * baseline in a ladder, and from the solution in a comparison. The first fact names the row that matters most.
+ * baseline in a ladder, and from the solution in a comparison. The first fact names the row that matters most,
+ * which a ladder marks as its key change, unless it is a trap.
  */
 record Finding(String sentence, List<Fact> facts) {
     private static final Pattern FACT = Pattern.compile("(\\S+) (\\S+) (better|worse|same|is .+|-?\\d+\\.\\.-?\\d+)");

@@ -6,14 +6,15 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A series of designs, each of which changes one thing in an earlier one, its baseline. A chapter defines it in its
- * header, and shows it with the part {@code ladder main}:
+ * A series of designs, each of which changes one thing in an earlier one, its baseline. A chapter defines it in
+ * attributes, which can stand anywhere, but belong directly above the part {@code ladder main} that shows it:
  *
  * <pre>
  * :ladder-main: grid tree4 answer line    the rows; answer is the chapter's solution
  * :step-tree4: Send along a tree          the change, for each row but the first
  * :baseline-line: tree4                   the baseline, unless that is the row before
  * :trade-answer: servers for p50 max      the columns in which a step gains, and those in which it pays
+ * :traps-main: line                       the steps that are mistakes, if any
  * :columns-main: servers p50              the columns; by default those of :columns:
  * </pre>
  *
@@ -30,8 +31,10 @@ public record Ladder(String name, List<String> designs, List<Step> steps) {
      *
      * @param gains the keys of the columns that it is meant to improve
      * @param costs the keys of the columns in which it pays for that
+     * @param isTrap whether the chapter shows it as a mistake
      */
-    public record Step(String design, String baseline, String change, List<String> gains, List<String> costs) {}
+    public record Step(
+            String design, String baseline, String change, List<String> gains, List<String> costs, boolean isTrap) {}
 
     /**
      * Returns the ladders that a chapter defines.
@@ -51,6 +54,10 @@ public record Ladder(String name, List<String> designs, List<Step> steps) {
         if (designs.size() < 2) {
             throw problem(stage, "list at least two designs in :ladder-" + name + ":");
         }
+        List<String> traps = StageScores.wordsOf("traps-" + name, chapter);
+        if (!designs.subList(1, designs.size()).containsAll(traps)) {
+            throw problem(stage, ":traps-" + name + ": must list rows of :ladder-" + name + ": after the first");
+        }
         var steps = new ArrayList<Step>();
         for (int row = 1; row < designs.size(); row++) {
             String design = designs.get(row);
@@ -69,7 +76,7 @@ public record Ladder(String name, List<String> designs, List<Step> steps) {
             List<String> gains =
                     trade.stream().takeWhile(word -> !word.equals("for")).toList();
             List<String> costs = trade.stream().skip(gains.size() + 1L).toList();
-            steps.add(new Step(design, baseline, change, gains, costs));
+            steps.add(new Step(design, baseline, change, gains, costs, traps.contains(design)));
         }
         return new Ladder(name, designs, steps);
     }

@@ -15,6 +15,7 @@ import score.BarTable;
 import score.Branch;
 import score.Change;
 import score.Change.Direction;
+import score.ChangeWords;
 import score.Figure;
 import score.Row;
 
@@ -97,7 +98,7 @@ record VersionLadder(StageResults results) {
         });
         bars.addFirst(Bar.ofWords(Excerpt.escaped(row.verdictCell())));
         String note = results.rows().contains(row) ? results.caveat(row).strip() : "The course's design";
-        return new BarTable.Line(Excerpt.escaped(row.name()), note, branch, false, bars);
+        return new BarTable.Line(Excerpt.escaped(row.name()), note, branch, BarTable.Mark.NONE, !row.isRight(), bars);
     }
 
     private boolean isShown(Row row, Figure figure) {
@@ -109,7 +110,7 @@ record VersionLadder(StageResults results) {
         Bar bar = Bar.of(figure, row.samples(), baseline.samples());
         return Change.of(figure, baseline.samples(), row.samples())
                 .filter(change -> change.isClaim() && !figure.isMaximum())
-                .map(change -> bar.with(change.direction(), Change.size(change.before(), change.after())))
+                .map(change -> bar.with(change.direction(), ChangeWords.of(figure, change.before(), change.after())))
                 .orElse(bar);
     }
 

@@ -88,23 +88,26 @@ public final class BarPicture {
     private void drawLine(BarTable.Line line) {
         int x = MARGIN + indent(line);
         int room = left(0) - x - GAP;
-        int rows = write(line.label(), line.isKey() ? "bold" : "", x, room, 0);
-        rows += write(line.note(), "soft", x, room, rows);
+        boolean isMarked = line.mark() != BarTable.Mark.NONE;
+        boolean isTrap = line.mark() == BarTable.Mark.TRAP;
+        int rows = write(line.label(), isMarked ? "bold" : "", x, room, 0);
+        rows += write(line.note(), isTrap ? "bold cost" : "soft", x, room, rows);
         for (int column = 0; column < line.bars().size(); column++) {
-            rows = Math.max(rows, drawCell(column, line.bars().get(column)));
+            rows = Math.max(rows, drawCell(column, line.bars().get(column), column == 0 && line.isFlawed()));
         }
         int height = heightOf(rows);
-        if (line.isKey()) {
-            box(backgrounds, "key", 0, top, right(), height);
+        if (isMarked) {
+            box(backgrounds, isTrap ? "cut" : "key", 0, top, right(), height);
         }
         drawBranch(line.branch(), height);
         endRow(rows);
     }
 
     /** Returns the rows of text that it takes. */
-    private int drawCell(int column, Bar bar) {
+    private int drawCell(int column, Bar bar, boolean isFlaw) {
         int room = width(column) - GAP;
-        int rows = write(bar.text(), bar.isMarked() ? "bold" : "", left(column), room, 0);
+        String colour = isFlaw ? "cost" : bar.role();
+        int rows = write(bar.text(), bar.isMarked() ? "bold " + colour : colour, left(column), room, 0);
         if (table.hasBars(column)) {
             int start = left(column) + NUMBER_WIDTH;
             int track = room - NUMBER_WIDTH;
@@ -116,7 +119,7 @@ public final class BarPicture {
                 stroke("limit", x, y - BAR_HEIGHT / 2, x, y + BAR_HEIGHT + BAR_HEIGHT / 2);
             });
         }
-        return rows + write(bar.remark(), bar.isMarked() ? "bold " + bar.role() : "soft", left(column), room, rows);
+        return rows + write(bar.change(), bar.isMarked() ? "bold " + bar.role() : "soft", left(column), room, rows);
     }
 
     private void drawBranch(Branch branch, int height) {

@@ -34,7 +34,7 @@ public record Plot(String stage, List<Design> designs, List<Step> steps) {
     }
 
     private boolean isTimed(Design design) {
-        return design.figures.containsKey(time());
+        return design.figures.containsKey(time()) && time().isKnownIn(design.figures);
     }
 
     /** Draws messages against time. It leaves out a design that has no time. */

@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param text the figure as it is printed, or a few words
  * @param length that of its bar, in the column's unit: 0 for no bar, and infinite for a value that never arrives
- * @param change how it differs from its baseline, such as "-28 %"; empty if it has none, or needs no words
+ * @param change how it differs from its baseline, such as "28 % fewer"; empty if it has none, or needs no words
  * @param isMarked whether its row's step is about this cell, or pays with it
  */
 public record Bar(String text, double length, Optional<Change.Direction> direction, String change, boolean isMarked) {
@@ -34,6 +34,9 @@ public record Bar(String text, double length, Optional<Change.Direction> directi
     public static Bar of(Figure figure, Samples samples, Samples baseline) {
         Bar after = of(figure, samples);
         Bar before = of(figure, baseline);
+        if (Double.isInfinite(after.length) != Double.isInfinite(before.length)) {
+            return after.with(after.length > before.length ? Change.Direction.WORSE : Change.Direction.BETTER, "");
+        }
         Optional<Change> found = Change.of(figure, baseline, samples);
         if (found.isEmpty()) {
             return after;
@@ -47,7 +50,7 @@ public record Bar(String text, double length, Optional<Change.Direction> directi
         }
         boolean agrees = after.length > before.length == change.after() > change.before();
         return change.isClaim() && agrees
-                ? after.with(change.direction(), Change.size(before.length, after.length))
+                ? after.with(change.direction(), ChangeWords.of(figure, before.length, after.length))
                 : after.with(Change.Direction.UNKNOWN, "no clear change");
     }
 
@@ -61,17 +64,6 @@ public record Bar(String text, double length, Optional<Change.Direction> directi
 
     public boolean is(Change.Direction expected) {
         return direction.equals(Optional.of(expected));
-    }
-
-    /** Returns the change with a word for its direction, as in "-28 % better", or "gain: -28 %" if it is marked. */
-    public String remark() {
-        if (isMarked) {
-            return change.isEmpty() ? "(the " + role() + ")" : role() + ": " + change;
-        }
-        if (!change.isEmpty() && (is(Change.Direction.BETTER) || is(Change.Direction.WORSE))) {
-            return change + (is(Change.Direction.BETTER) ? " better" : " worse");
-        }
-        return change;
     }
 
     /** Returns "gain" or "cost" for a marked cell, and otherwise an empty string. */

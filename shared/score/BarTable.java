@@ -30,13 +30,22 @@ public record BarTable(List<Column> columns, List<Line> lines) {
         }
     }
 
+    /** How a line stands out. */
+    public enum Mark {
+        NONE,
+        /** The step to take. */
+        KEY,
+        /** A tempting step that is a mistake. */
+        TRAP
+    }
+
     /**
      * @param label plain text
      * @param note a second, smaller line of the label, such as its file's name
-     * @param isKey whether the table's finding is about this line
-     * @param bars one for each column
+     * @param isFlawed whether its verdict is anything but a clean pass
+     * @param bars one for each column, the verdict first
      */
-    public record Line(String label, String note, Branch branch, boolean isKey, List<Bar> bars) {}
+    public record Line(String label, String note, Branch branch, Mark mark, boolean isFlawed, List<Bar> bars) {}
 
     /** Returns the share of a column's width that a length takes. Each column starts at 0, and is linear. */
     public double share(int column, double length) {

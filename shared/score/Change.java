@@ -99,7 +99,7 @@ public record Change(Figure figure, double before, double after, Interval interv
     }
 
     /** Returns a change without its interval, such as "-28 %". */
-    public static String size(double before, double after) {
+    private static String size(double before, double after) {
         if (hasPercentage(before, after)) {
             return percent(before, after) + " %";
         }
@@ -130,7 +130,8 @@ public record Change(Figure figure, double before, double after, Interval interv
         return percent(before, interval.low()) + " to " + percent(before, interval.high());
     }
 
-    private static String percent(double before, double value) {
+    /** Returns the change in percent, with its sign. */
+    static String percent(double before, double value) {
         double percent = 100 * (value - before) / before;
         boolean needsDecimal = Math.abs(percent) < 2 || Math.abs(percent + 100) < 2;
         return String.format(Locale.ROOT, needsDecimal ? "%+.1f" : "%+.0f", percent);

@@ -10,9 +10,11 @@ import node.Json;
  * The summary of {@link Samples} that JSON results hold. A number is the mean over the seeds, unless it is a maximum.
  *
  * @param serverBytesPerOp null in a file from before bytes were counted
+ * @param divergedLogs the logs that end early for some client, in the seeds that have any; null if none has
  * @param stableLatencyMs null if the workload has none
  * @param worstLagMs null if the workload has none
  * @param missingValues the broadcast values that some node lacks at the end of a run; null if none were counted
+ * @param divergedLogs the logs that end early for some client, in the seeds that have any; null if none has
  */
 public record Cost(
         Spread serverMsgsPerOp,
@@ -24,7 +26,8 @@ public record Cost(
         double waitMs,
         double busiestNodeMsgsPerOp,
         double ops,
-        @JsonInclude(JsonInclude.Include.NON_NULL) Double missingValues) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double missingValues,
+        @JsonInclude(JsonInclude.Include.NON_NULL) Double divergedLogs) {
     /** One figure over all seeds. */
     public record Spread(double mean, double min, double max) {
         private static Spread of(DoubleSummaryStatistics seeds) {
@@ -47,7 +50,8 @@ public record Cost(
                 value(samples, Figure.WAIT),
                 value(samples, Figure.BUSIEST),
                 value(samples, Figure.OPS),
-                samples.values(Figure.MISSING).isEmpty() ? null : value(samples, Figure.MISSING));
+                samples.values(Figure.MISSING).isEmpty() ? null : value(samples, Figure.MISSING),
+                samples.values(Figure.DIVERGED).isEmpty() ? null : value(samples, Figure.DIVERGED));
     }
 
     private static double value(Samples samples, Figure figure) {

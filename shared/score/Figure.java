@@ -20,9 +20,11 @@ public enum Figure {
     WAIT("client wait (ms)", "wait_ms", "/wait_ms"),
     OK("succeeded (%)", "ok_percent", "/ok_fraction"),
     OPS("operations", "ops", "/ops"),
-    MISSING("values that never arrive", "missing_values", "/missing_values");
+    MISSING("values that never arrive", "missing_values", "/missing_values"),
+    /** Only the seeds that have any record this. No table shows it, but it makes the lag {@link #NEVER}. */
+    DIVERGED("logs that end early in a client's final polls", "diverged_logs", "/diverged_logs");
 
-    /** The max latency of a design that loses values. */
+    /** The max latency or lag of a design whose values do not all arrive. */
     static final String NEVER = "never";
 
     /** The figures that comparisons and sweeps show. */
@@ -64,11 +66,19 @@ public enum Figure {
 
     /**
      * Whether its value means what its name says. If some values never arrive, a latency does not: Maelstrom's
-     * definition leaves out some of them, and counts the rest as arriving when the run ends.
+     * definition leaves out some of them, and counts the rest as arriving when the run ends. Nor does the lag of a
+     * poll that never catches up, which is just the length of the run.
      */
     public boolean isKnownIn(Map<Figure, Double> figures) {
-        boolean isLatency = this == P50 || this == P95 || this == MAX;
-        return !isLatency || figures.getOrDefault(MISSING, 0.0) == 0;
+        return switch (this) {
+            case P50, P95, MAX -> figures.getOrDefault(MISSING, 0.0) == 0;
+            case LAG -> !figures.containsKey(DIVERGED);
+            default -> true;
+        };
+    }
+
+    boolean isTime() {
+        return label.endsWith("(ms)");
     }
 
     public String label() {
@@ -122,7 +132,7 @@ public enum Figure {
     /** Returns its rounded value, or an empty string if it is not among these figures. */
     public String cell(Map<Figure, Double> figures) {
         if (!isKnownIn(figures)) {
-            return this == MAX ? NEVER : "-";
+            return isMaximum() ? NEVER : "-";
         }
         return figures.containsKey(this) ? format(figures.get(this)) : "";
     }

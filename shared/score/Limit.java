@@ -36,7 +36,7 @@ public record Limit(Figure figure, double value) implements RunLimit {
         String workload = trial.options().workload();
         String needed = switch (figure) {
             case P50, P95, MAX, MISSING -> "broadcast";
-            case LAG -> "kafka";
+            case LAG, DIVERGED -> "kafka";
             default -> workload;
         };
         if (!needed.equals(workload)) {

@@ -74,6 +74,9 @@ public final class Samples {
         }
         if (findings.worstLagMillis() != null) {
             figures.put(Figure.LAG, findings.worstLagMillis());
+            findings.anomalies().stream()
+                    .filter(anomaly -> anomaly.type().equals("diverged"))
+                    .forEach(anomaly -> figures.put(Figure.DIVERGED, (double) anomaly.count()));
         }
         return figures;
     }

@@ -52,18 +52,27 @@ class LadderTableTest {
         assertContains(
                 table(LADDER).replace('\u00a0', ' '),
                 "image::../docs/measured/stages/1-ladder-main.svg[",
-                ".Batching saves nine messages in ten. xref:../docs/measured/scores.adoc#method[",
+                "[%collapsible]",
+                "**Batching saves nine messages in ten.** xref:../docs/measured/scores.adoc#method[",
                 """
                 |A short label (link:variants/1-two-words.java[]) |pass |20.0
                 |\u2514 Shuffle (link:variants/1-other.java[]) |pass |18.0 (no clear change)
-                |Batch. *Key change, and this chapter's solution* (link:1.java[]) |pass |*2.00* (-90 %)
+                |Batch. *Key change, and this chapter's solution* (link:1.java[]) |pass |*2.00* (90 % fewer)
                 """);
+    }
+
+    @Test
+    void aTrapIsNoKeyChangeEvenIfTheFindingIsAboutIt() throws IOException {
+        String table = table(LADDER.replace("answer servers -91..-89; ", "") + ":traps-main: other\n");
+
+        assertContains(table, "Shuffle. *The trap* (", "Batch. *This chapter's solution* (");
     }
 
     @ParameterizedTest
     @CsvSource({
         ":step-other: Shuffle, '', say in :step-other: what that design changes in two-words",
         ":baseline-other: two-words, :baseline-other: other, must be an earlier row",
+        ":trade-answer: servers, :traps-main: two-words, must list rows of :ladder-main: after the first",
         ":ladder-main:, :ladder-mian:, list at least two designs in :ladder-main:",
         ":finding-main:, :finding-mian:, say what the table shows in :finding-main:",
         "-91..-89, about a tenth, list its facts in :facts-main:",

@@ -30,8 +30,14 @@ final class BarTableTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        SERVERS | 8 12 16        | 6 9 12            | 9.00  | -25 % better
-        BYTES   | 4583 4583 4583 | 45832 45832 45832 | 45800 | +900 % worse
+        SERVERS | 8 12 16        | 6 9 12            | 9.00  | 25 % fewer
+        BYTES   | 4583 4583 4583 | 45832 45832 45832 | 45800 | 10 times as many
+        SERVERS | 2 2 2          | 3 3 3             | 3.00  | 50 % more
+        SERVERS | 2 2 2          | 0 0 0             | 0     | none left
+        MAX     | 100 100 100    | 119 119 119       | 119   | 19 % slower
+        MAX     | 100 100 100    | 80 80 80          | 80    | 20 % faster
+        LAG     | 10 10 10       | 83 83 83          | 83    | 8.3 times as long
+        LAG     | 0 0 0          | 40 40 40          | 40    | was 0
         SERVERS | 10 12 14       | 9 8 7             | 8.00  | no clear change
         LAG     | 0 0 0          | 0 0 0             | 0     | the same
         MAX     | 100 100 100    | 101 101 101       | 101   | about the same
@@ -39,7 +45,7 @@ final class BarTableTest {
     void aCellClaimsWhatTheSeedsShow(Figure figure, String before, String after, String text, String remark) {
         Bar bar = Bar.of(figure, samples(figure, after), samples(figure, before));
 
-        assertEquals(List.of(text, remark), List.of(bar.text(), bar.remark()));
+        assertEquals(List.of(text, remark), List.of(bar.text(), bar.change()));
     }
 
     @Test
@@ -50,13 +56,13 @@ final class BarTableTest {
         assertEquals(
                 Change.Direction.BETTER,
                 Change.of(Figure.LAG, before, after).orElseThrow().direction());
-        assertEquals("no clear change", Bar.of(Figure.LAG, after, before).remark());
+        assertEquals("no clear change", Bar.of(Figure.LAG, after, before).change());
     }
 
     @Test
     void valuesThatNeverArriveHaveNoLatency() throws SourceProblem {
-        Samples lossy = measure("challenges/variants/3c-flood-once.java");
-        Samples reliable = measure("challenges/3c.java");
+        Samples lossy = measure("3c", "challenges/variants/3c-flood-once.java");
+        Samples reliable = measure("3c", "challenges/3c.java");
 
         assertTrue(lossy.figures().get(Figure.MISSING) > 0);
         assertEquals(List.of("-", "never"), List.of(lossy.shown(Figure.P50), lossy.shown(Figure.MAX)));
@@ -66,8 +72,19 @@ final class BarTableTest {
         assertEquals(Figure.OK, Figure.comparedIn(List.of(Cost.of(reliable))).getLast());
     }
 
-    private static Samples measure(String file) throws SourceProblem {
-        var trial = Stage.find("3c").orElseThrow().runs().getFirst().with(List.of());
+    @Test
+    void pollsThatNeverCatchUpHaveNoLag() throws SourceProblem {
+        Samples stuck =
+                measure("5c", "challenges/variants/5c-trusted-counter.java", "--time-limit", "2", "--rate", "100");
+        Bar bar = Bar.of(Figure.LAG, stuck, samples(Figure.LAG, "1"));
+
+        assertEquals("never", bar.text());
+        assertTrue(bar.is(Change.Direction.WORSE));
+        assertEquals("never", Figure.LAG.cell(Cost.of(stuck).figures()));
+    }
+
+    private static Samples measure(String stage, String file, String... options) throws SourceProblem {
+        var trial = Stage.find(stage).orElseThrow().runs().getFirst().with(List.of(options));
         var request = CheckRequest.exactly(Subject.simulated(Path.of(file)), List.of(trial), new SeedChoice.First(1));
         return Samples.of(Checks.run(request).measured());
     }
@@ -75,7 +92,7 @@ final class BarTableTest {
     @Test
     void aColumnReachesItsLimitOrItsLongestFiniteBar() {
         List<Bar> bars = List.of(Bar.of(Figure.SERVERS, samples(Figure.SERVERS, "15")));
-        var line = new BarTable.Line("a", "", Branch.alone("a"), false, bars);
+        var line = new BarTable.Line("a", "", Branch.alone("a"), BarTable.Mark.NONE, false, bars);
         var limited =
                 new BarTable(List.of(BarTable.Column.of(Figure.SERVERS, new Limits(30.0, null, null))), List.of(line));
         var free = new BarTable(List.of(BarTable.Column.of(Figure.SERVERS, Limits.NONE)), List.of(line));
