@@ -30,7 +30,7 @@ final class Highlighter {
     private static final Pattern CONSOLE = Pattern.compile(
             "(?<prompt>^\\$ [^\\n]*)"
                     + "|(?<fault>^[^\\n]*✗[^\\n]*|\\b(?:dropped by|lost in the network|crashes)[^\\n]*)"
-                    + "|(?<number>^ *[\\d.]+ (?:ms|s)\\b)"
+                    + "|(?<number>^>? *[\\d.]+ (?:ms|s)\\b)"
                     + "|(?<keyword>^  (?:Why|Tested|Advice|Replay|Report):|^ +--> |^ +\\d+ \\| )"
                     + "|(?<type>\\b[ncs][0-9]+ -> [\\w-]+)"
                     + "|(?<note>(?<=\\S {3,60})\\S(?:(?! {3}).)*$)", // the last column

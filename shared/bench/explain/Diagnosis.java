@@ -29,22 +29,11 @@ import sim.event.Event;
  * @param note says what the judge could not record, or is empty
  */
 record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment, QuotedLines source, String note) {
-    /** The timeline gets the lines that the rest leaves of these, but no fewer than {@link #MIN_TIMELINE}. */
-    private static final int TARGET_LINES = 13;
-
-    private static final int MIN_TIMELINE = 5;
-    private static final int MAX_TIMELINE = 8;
-
-    /** To fit a screen, an explanation loses its later steps, then a part of its timeline, and then further steps. */
-    private static final int MAX_LINES = 22;
+    /** The text apart from the trace. A longer one loses rows of its table of fields, and then its later steps. */
+    private static final int MAX_LINES = 18;
 
     private static final int LONGEST_PROBLEM = 250;
     private static final int QUOTED_FIELDS = 3;
-    private static final int MAIN_STEPS = 6;
-    private static final int SHORTEST_TIMELINE = 3;
-
-    /** A broken invariant has two sides, each with its own messages. */
-    private static final int INVARIANT_TIMELINE = 20;
 
     /** What an explanation says about the original run and about its size. At most one of the last two is not null. */
     record Heading(String subject, long seed, String replay, Shrunk shrunk, Overrun overrun) {}
@@ -77,11 +66,15 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
         if (why.getFirst().isEmpty()) {
             why.set(0, problem());
         }
-        List<Line> events = fitToScreen(heading, why);
-        boolean mustFit = isSliced() && !Symptom.isBrokenInvariant(run.anomaly());
+        List<Line> events = Timeline.of(run, finding, heading.shrunk() != null);
+        boolean isLimited = !Symptom.isBrokenInvariant(run.anomaly());
+        while (isLimited && why.size() > 1 && !fits(explanation(heading, events, why, ""))) {
+            why.removeLast();
+        }
+        boolean mustFit = isSliced() && isLimited;
         for (int rows = FieldTable.MAX_ROWS; rows > 0; rows--) {
             Explanation explanation = explanation(heading, events, why, fields.text(rows));
-            if (!mustFit || ExplanationText.of(explanation).size() <= MAX_LINES) {
+            if (!mustFit || fits(explanation)) {
                 return explanation;
             }
         }
@@ -111,27 +104,10 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 heading.replay());
     }
 
-    /** Returns the timeline, and removes from {@code why} the steps that do not fit beside it. */
-    private List<Line> fitToScreen(Heading heading, List<String> why) {
-        if (Symptom.isBrokenInvariant(run.anomaly())) {
-            return Timeline.of(run, finding, INVARIANT_TIMELINE);
-        }
-        int room = TARGET_LINES
-                - ExplanationText.of(explanation(heading, List.of(), why, "")).size();
-        int least = heading.overrun() == null || heading.overrun().costs().isEmpty() ? MIN_TIMELINE : 0;
-        boolean needsReads = finding.cause().equals(Optional.of(Cause.INTERLEAVED_IN_STORE));
-        int events = needsReads ? MAX_TIMELINE : Math.clamp(room, least, MAX_TIMELINE);
-        while (true) {
-            Explanation explanation = explanation(heading, Timeline.of(run, finding, events), why, "");
-            if (ExplanationText.of(explanation).size() <= MAX_LINES || why.size() <= 1) {
-                return explanation.events();
-            }
-            if (why.size() <= MAIN_STEPS && events > SHORTEST_TIMELINE) {
-                events--;
-            } else {
-                why.removeLast();
-            }
-        }
+    private static boolean fits(Explanation explanation) {
+        return ExplanationText.of(explanation).size()
+                        - ExplanationText.trace(explanation).size()
+                <= MAX_LINES;
     }
 
     /** Returns the first line of the checker's words, as a sentence. */

@@ -3,6 +3,7 @@ package bench.explain;
 import bench.explain.QuotedLines.Quote;
 import bench.explain.finding.Overrun;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import sim.event.Place;
@@ -16,7 +17,7 @@ import sim.event.Place;
  * @param seed of the run that failed
  * @param shrunk what remains of that run; null if the whole run is explained
  * @param overrun the limit that the run exceeded; null if it failed for another reason
- * @param events the few events that matter, in order
+ * @param events the trace. If it is not whole, its last line has no {@code timeMs} and says what is left out.
  * @param problem the checker's description of the anomaly in the explained run
  * @param cause the name of the general pattern; null unless the evidence confirms one
  * @param why the facts that the run shows, one per line. Indented lines are a table of fields.
@@ -55,14 +56,14 @@ public record Explanation(
             int nodes, List<String> operations, List<String> faults, long seed, int runs, boolean inPart) {}
 
     /**
-     * A line of the timeline.
+     * A row of the trace.
      *
      * @param time since the run began, in words
      * @param timeMs the same as a number; null if the line is not about a single moment
      * @param who the actor, or the sender and the receiver
      * @param what the message or the action
      * @param note its result; may be empty
-     * @param event its index in the run's trace; null if the line does not come from a trace
+     * @param event the index, in the run's trace, of the event that the diagnosis marks in this row; otherwise null
      */
     public record Line(
             String time,
@@ -73,6 +74,12 @@ public record Explanation(
             @JsonIgnore Integer event) {
         public Line(String time, Double timeMs, String who, String what, String note) {
             this(time, timeMs, who, what, note, null);
+        }
+
+        @JsonProperty("marked")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        public boolean isMarked() {
+            return event != null;
         }
     }
 

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 public final class ExplanationText {
     public static final int COLUMNS = 100;
 
-    private static final int TIME_AND_GAPS = 14;
+    static final String SEE_ALL = "See all with --trace, or in the report.";
+
     private static final int WIDEST_ALIGNED_COLUMN = 32;
-    private static final int NARROWEST_COLUMN = 24;
     private static final int LONGEST_PROBLEM = 250;
 
     private ExplanationText() {}
@@ -77,9 +77,7 @@ public final class ExplanationText {
             Explanation explanation, List<String> gap, BiFunction<String, String, List<String>> paragraph) {
         List<String> diagnosis = diagnosis(explanation, paragraph);
         Stream<List<String>> parts;
-        if (isAboutStall(explanation)) {
-            parts = Stream.of(heading(explanation), gap, diagnosis);
-        } else if (Cause.ENDLESS_WAIT.label().equals(explanation.cause())) {
+        if (isAboutStall(explanation) || Cause.ENDLESS_WAIT.label().equals(explanation.cause())) {
             parts = Stream.of(heading(explanation), diagnosis, gap, timeline(explanation));
         } else {
             parts = Stream.of(heading(explanation), timeline(explanation), gap, diagnosis);
@@ -97,7 +95,6 @@ public final class ExplanationText {
         return lines;
     }
 
-    /** Its statement has a line for each event, so a timeline would only repeat them. */
     private static boolean isAboutStall(Explanation explanation) {
         return Cause.LOOP.label().equals(explanation.cause())
                 || Cause.SILENCE.label().equals(explanation.cause());
@@ -108,8 +105,15 @@ public final class ExplanationText {
         if (explanation.overrun() != null) {
             lines.addAll(costs(explanation.overrun().costs()));
         }
-        lines.addAll(inColumns(explanation.events()));
+        lines.addAll(trace(explanation));
         return lines;
+    }
+
+    /** The statement about a stuck cluster has a line for each marked event, so its trace would only repeat them. */
+    static List<String> trace(Explanation explanation) {
+        return isAboutStall(explanation) && explanation.shrunk() == null
+                ? List.of("  Left out: the rest of the run. " + SEE_ALL)
+                : inColumns(explanation.events());
     }
 
     /** @param paragraph lays out a label and its text */
@@ -175,33 +179,36 @@ public final class ExplanationText {
         return lines;
     }
 
-    /** Returns one line for each event, in aligned columns. */
+    /** Returns the rows in aligned columns, with a {@code >} before each marked one. */
     public static List<String> inColumns(List<Line> events) {
-        int who = widest(events, Line::who) + 1;
-        int room = COLUMNS - TIME_AND_GAPS - who;
+        String margin = events.stream().anyMatch(Line::isMarked) ? " " : "";
+        String format = "%s%8s  %-" + (widest(events, Line::who) + 1) + "s  ";
         var noted = events.stream().filter(line -> !line.note().isEmpty()).toList();
         int aligned = Math.min(WIDEST_ALIGNED_COLUMN, widest(noted, Line::what) + 1);
-        return events.stream()
-                .map(line -> String.format(
-                                Locale.ROOT,
-                                "%8s  %-" + who + "s  %s",
-                                line.time(),
-                                line.who(),
-                                whatAndNote(line, aligned, room))
-                        .stripTrailing())
-                .toList();
+        var lines = new ArrayList<String>();
+        for (Line line : events) {
+            if (line.time().equals(Timeline.OMISSION)) {
+                lines.addAll(wrapped("  ", line.what()));
+            } else {
+                String start = format.formatted(line.isMarked() ? ">" : margin, line.time(), line.who());
+                lines.addAll(row(start, line, aligned));
+            }
+        }
+        return lines;
     }
 
-    /** If both do not fit, the note keeps up to half of the room, or more if the message is short. */
-    private static String whatAndNote(Line line, int aligned, int room) {
+    /** A note that does not fit beside its message goes below it. */
+    private static List<String> row(String start, Line line, int aligned) {
+        int room = COLUMNS - start.length();
+        String what = Phrases.abbreviate(line.what(), room);
         if (line.note().isEmpty()) {
-            return Phrases.abbreviate(line.what(), room);
+            return List.of(start + what);
         }
-        int roomBesideNote = room - line.note().length();
-        var what = Phrases.abbreviate(line.what(), Math.max(Math.max(NARROWEST_COLUMN, room / 2), roomBesideNote));
-        boolean isNoteCutAnyway = roomBesideNote < what.length();
-        int width = Math.max(what.length(), isNoteCutAnyway ? aligned : Math.min(aligned, roomBesideNote));
-        return what + " ".repeat(width - what.length() + 2) + Phrases.abbreviate(line.note(), room - width);
+        String note = "  " + Phrases.abbreviate(line.note(), room - 2);
+        int column = Math.min(Math.max(aligned, what.length()), room - note.length());
+        return column < what.length()
+                ? List.of(start + what, " ".repeat(start.length() + Math.min(aligned, column)) + note)
+                : List.of(start + what + " ".repeat(column - what.length()) + note);
     }
 
     private static String verdict(Explanation explanation) {

@@ -13,6 +13,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedMessage;
 import bench.explain.limits.MissedLimit;
 import bench.explain.pitfall.Pitfall;
 import bench.explain.pitfall.Pitfalls;
@@ -68,8 +69,7 @@ public final class Investigation {
     record ShrunkFailure(Failure failure, int runs, boolean isPartial) {
         /** Counts what is left of the run, whose events are {@code graph}. */
         Shrunk summary(EventGraph graph) {
-            var operations = graph.mainOperations().stream()
-                    .map(each -> each.operation().invocation().f());
+            var operations = graph.mainRequests().stream().map(TracedMessage::type);
             var faults = graph.effectiveFaults().stream().map(act -> FaultPhrases.noun(act.fault()));
             int nodes = failure.trial().options().nodeCount();
             return new Shrunk(

@@ -53,7 +53,7 @@ record RuleStory(Violation violation, EventGraph graph, QuotedLines source, Opti
                 heading.seed(),
                 heading.shrunk(),
                 null,
-                lines,
+                Timeline.around(lines.stream().map(this::marked).toList(), graph),
                 problem,
                 StepRule.ANOMALY,
                 pitfall.map(found -> found.statement(graph) + "\n").orElse("") + problem + "\n"
@@ -63,6 +63,18 @@ record RuleStory(Violation violation, EventGraph graph, QuotedLines source, Opti
                 quotes,
                 null,
                 heading.replay());
+    }
+
+    /** A step without an event of its own marks the first event at its time. */
+    private Line marked(Line step) {
+        if (step.isMarked()) {
+            return step;
+        }
+        int event = graph.idsOf(Event.class)
+                .filter(id -> graph.nanos(id) / 1e6 >= step.timeMs())
+                .findFirst()
+                .orElse(graph.size() - 1);
+        return new Line(step.time(), step.timeMs(), step.who(), step.what(), step.note(), event);
     }
 
     private String whereabouts(Note step, List<Frame> frames) {

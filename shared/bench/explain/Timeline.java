@@ -1,241 +1,155 @@
 package bench.explain;
 
 import bench.explain.Explanation.Line;
+import bench.explain.TraceRows.Row;
 import bench.explain.finding.Finding;
-import bench.explain.graph.Bodies;
-import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
-import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
-import bench.explain.graph.TracedTask;
-import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sim.event.Event;
 import sim.fault.Act;
-import sim.fault.Cut;
-import sim.fault.Fault;
 
 /**
- * The few events of a run that matter for a finding, one per line. A request and its reply share a line, unless an
- * event that the timeline shows at the replying node came between them.
+ * The trace of an explanation: the {@link RunOutline}, in which the diagnosis marks rows. If that exceeds a screen, its
+ * last line says what is left out.
  */
-public final class Timeline {
-    private static final int MAX_EVIDENCE_FIRST = 3;
-    private static final int FEW_CRASHES = 2;
+final class Timeline {
+    /** Stands in place of a time in the line that says what is left out. */
+    static final String OMISSION = "...";
+
+    private static final int MAX_ROWS = 24;
+    private static final int MAX_EVIDENCE = 4;
+
+    /** A run with more messages is slow to fold, and would not fit anyway. */
+    private static final int MAX_MESSAGES = 20_000;
 
     private final EventGraph graph;
-    private final Finding finding;
-    private final TreeSet<Integer> shown = new TreeSet<>();
+    private final TraceRows traceRows;
+    private final Set<TracedMessage> operations;
 
-    private Timeline(EventGraph graph, Finding finding) {
+    private Timeline(EventGraph graph, Stream<Integer> marked) {
         this.graph = graph;
-        this.finding = finding;
+        this.traceRows = new TraceRows(graph, marked);
+        this.operations = Set.copyOf(graph.mainRequests());
     }
 
-    /** Returns at most {@code maxLines} lines: the checker's evidence, the finding's events, and then their context. */
-    static List<Line> of(FailedRun run, Finding finding, int maxLines) {
-        var timeline = new Timeline(run.graph(), finding);
-        var evidence = requestsOf(run.evidence());
-        Set<Integer> candidates =
-                new LinkedHashSet<>(evidence.subList(0, Math.min(MAX_EVIDENCE_FIRST, evidence.size())));
-        candidates.addAll(requestsOf(run.anomaly().evidence().context().stream()
-                .flatMap(line -> run.graph().operationAt(line).stream())
-                .toList()));
-        candidates.addAll(finding.culprits());
-        candidates.addAll(timeline.operationsIfAtMost(2));
-        var events =
-                finding.events().stream().filter(id -> !run.isBackground(id)).toList();
-        timeline.onlyFault(events).filter(id -> !run.isBackground(id)).ifPresent(candidates::add);
-        candidates.addAll(timeline.crashesIfFew());
-        candidates.addAll(events);
-        candidates.addAll(evidence);
-        candidates.addAll(timeline.operationsIfAtMost(4));
-        candidates.addAll(timeline.endsOfFaults(List.copyOf(candidates)));
-        for (int candidate : candidates) {
-            int id = timeline.representative(candidate);
-            boolean isNew = timeline.shown.add(id);
-            if (isNew && timeline.lines().size() > maxLines) {
-                timeline.shown.remove(id);
-            }
-        }
-        return timeline.lines();
-    }
-
-    /** Returns what a client did, from the history alone. A result for several keys is narrowed to {@code key}. */
-    public static Line line(Operation<?> operation, Object key) {
-        long nanos = operation.startNanos();
-        var outcome = operation.isOk() ? "" : operation.isFailed() ? "failed" : "outcome unknown";
-        var client = operation.invocation().client();
-        return new Line(Phrases.time(nanos), nanos / 1e6, client, Phrases.operation(operation, key), outcome);
-    }
-
-    /** Returns the first request of each operation that has one. */
-    private static List<Integer> requestsOf(List<TracedOperation> operations) {
-        return operations.stream()
+    /** Marks the checker's evidence and the finding's events. */
+    static List<Line> of(FailedRun failed, Finding finding, boolean isShrunk) {
+        EventGraph graph = failed.graph();
+        Stream<TracedOperation> context =
+                failed.anomaly().evidence().context().stream().flatMap(line -> graph.operationAt(line).stream());
+        Stream<Integer> requests = Stream.concat(failed.evidence().stream().limit(MAX_EVIDENCE), context)
                 .flatMap(operation -> operation.requests().stream().limit(1))
-                .map(TracedMessage::sent)
-                .toList();
+                .map(TracedMessage::sent);
+        Stream<Integer> found = Stream.concat(
+                finding.culprits().stream(), finding.events().stream().filter(id -> !failed.isBackground(id)));
+        var timeline = new Timeline(graph, Stream.concat(requests, found));
+        // In a busy run, the neighbours of a row have nothing to do with it.
+        boolean isBusy = !isShrunk && graph.operations().size() > MAX_ROWS;
+        if (isBusy || graph.messages().size() > MAX_MESSAGES) {
+            return timeline.excerpt(timeline.traceRows.of(List.of()));
+        }
+        return timeline.fitted(timeline.traceRows.of(RunOutline.of(graph, failed.evidence())));
     }
 
-    /** Returns the operations before the final phase if there are few. Shrinking has shown that each is needed. */
-    private List<Integer> operationsIfAtMost(int count) {
-        return graph.mainOperations().size() <= count ? requestsOf(graph.mainOperations()) : List.of();
+    /** Puts the run around marked steps that are already in words. */
+    static List<Line> around(List<Line> steps, EventGraph graph) {
+        var timeline = new Timeline(graph, Stream.empty());
+        var rows = new ArrayList<>(timeline.traceRows.of(RunOutline.of(graph, List.of())));
+        List<Row> marked =
+                steps.stream().map(step -> new Row(step, List.of(step.event()))).toList();
+        marked.forEach(step -> rows.removeIf(row -> row.events().equals(step.events())));
+        rows.addAll(0, marked);
+        rows.sort(Comparator.comparing(row -> row.line().timeMs()));
+        return timeline.fitted(rows);
     }
 
-    /** If a shrunk run has just one fault, returns the first of {@code events} that shows it, or else its first effect. */
-    private Optional<Integer> onlyFault(List<Integer> events) {
-        List<Act> faults = graph.trace().isFromWire() ? List.of() : graph.effectiveFaults();
-        var effects = IntStream.range(0, graph.size())
-                .filter(id -> !(graph.event(id) instanceof Event.Began began
-                        && began.act().effect() instanceof Cut));
-        return Stream.concat(events.stream(), effects.boxed())
-                .filter(id -> faults.size() == 1 && faultsShownBy(id).anyMatch(faults::contains))
-                .findFirst();
+    private List<Line> fitted(List<Row> rows) {
+        return rows.size() <= MAX_ROWS ? rows.stream().map(Row::line).toList() : excerpt(rows);
     }
 
-    /** Returns the crashes that the heading counts, if there are few. Shrinking has shown that each is needed. */
-    private List<Integer> crashesIfFew() {
-        List<Act> crashes = graph.effectiveFaults().stream()
-                .filter(act -> act.fault() == Fault.CRASH || act.fault() == Fault.POWER_LOSS)
-                .toList();
-        return graph.idsOf(Event.Began.class)
-                .filter(id -> crashes.size() <= FEW_CRASHES && faultsShownBy(id).anyMatch(crashes::contains))
+    /** Keeps the marked rows, then what the heading counts, a message of each type, and the marked rows' neighbours. */
+    private List<Line> excerpt(List<Row> rows) {
+        List<Integer> marked = IntStream.range(0, rows.size())
+                .filter(index -> rows.get(index).line().isMarked())
                 .boxed()
                 .toList();
-    }
-
-    /** Returns the ends of the faults that the chosen events show. */
-    private List<Integer> endsOfFaults(List<Integer> chosen) {
-        var faults = chosen.stream().flatMap(this::faultsShownBy).toList();
-        return graph.idsOf(Event.Over.class)
-                .filter(id -> faults.contains(((Event.Over) graph.event(id)).act()))
+        List<Integer> nearestFirst = IntStream.range(0, rows.size())
                 .boxed()
+                .sorted(Comparator.comparing((Integer index) -> distance(index, marked))
+                        .thenComparing(Comparator.reverseOrder()))
                 .toList();
-    }
-
-    /** Returns the fault that begins in an event, or the faults that hit its message and the replies to that. */
-    private Stream<Act> faultsShownBy(int id) {
-        if (graph.event(id) instanceof Event.Began began) {
-            return Stream.of(began.act());
-        }
-        return graph.messageOf(id).stream()
-                .flatMap(message -> Stream.concat(Stream.of(message), message.replies().stream()))
-                .flatMap(message -> message.drop().or(message::fault).stream());
-    }
-
-    /** Returns the event whose line shows {@code id}. For anything that happens to a message, that is its request. */
-    private int representative(int id) {
-        return graph.messageOf(id)
-                .map(message -> message.request().orElse(message).sent())
-                .orElse(id);
-    }
-
-    private List<Line> lines() {
-        var ids = new TreeSet<>(shown);
-        for (int id : shown) {
-            graph.messageOf(id).flatMap(this::separateReply).ifPresent(reply -> ids.add(reply.sent()));
-        }
-        return ids.stream()
-                .sorted(Comparator.comparing(this::moment))
-                .flatMap(id -> line(id).stream())
-                .toList();
-    }
-
-    /** Returns the event that dates a line. A request to a store stands where the store applied it. */
-    private int moment(int id) {
-        return graph.messageOf(id)
-                .filter(message -> Endpoints.isService(message.dest()))
-                .flatMap(request -> request.deliveries().stream().findFirst())
-                .map(TracedTask::start)
-                .orElse(id);
-    }
-
-    /** Returns the reply to a request if it needs its own line, because it was lost or may depend on a later line. */
-    private Optional<TracedMessage> separateReply(TracedMessage request) {
-        return request.replies().stream()
-                .findFirst()
-                .filter(reply -> reply.drop().isPresent() || mayDependOnLaterLine(request, reply));
-    }
-
-    private boolean mayDependOnLaterLine(TracedMessage request, TracedMessage reply) {
-        return !Endpoints.isService(request.dest())
-                && !Bodies.payload(reply.body()).isEmpty()
-                && shown.subSet(request.sent() + 1, reply.sent()).stream().anyMatch(id -> isInputOf(id, request));
-    }
-
-    /** Returns whether an event at the replying endpoint, or a message to it, is the work of another request. */
-    private boolean isInputOf(int id, TracedMessage request) {
-        boolean isOwnWork =
-                graph.taskOf(id).filter(request.deliveries()::contains).isPresent();
-        var endpoint = graph.messageOf(id).map(TracedMessage::dest).or(() -> graph.endpointOf(id));
-        return !isOwnWork && endpoint.filter(request.dest()::equals).isPresent();
-    }
-
-    private Optional<Line> line(int id) {
-        var place = graph.placeOf(id).map(graph::name).orElse("");
-        var who = graph.endpointOf(id).orElse("");
-        return Optional.ofNullable(
-                switch (graph.event(id)) {
-                    case Event.Sent sent -> {
-                        var message = graph.message(sent.message());
-                        yield line(id, message.route(), message.text(), fate(message));
-                    }
-                    case Event.Changed changed -> line(id, who, Phrases.change(changed), place);
-                    case Event.Declared declared -> line(id, who, Phrases.declaration(declared), place);
-                    case Event.Awaits _ -> line(id, who, "awaits", place);
-                    case Event.Threw threw when threw.isStop() -> line(id, who, describeStop(threw), place);
-                    case Event.Threw threw -> line(id, who, "throws " + Phrases.exception(threw), place);
-                    case Event.Ended _ -> line(id, who, "the task ends", place);
-                    case Event.Began began -> line(id, "", FaultPhrases.begin(began.act()), "");
-                    case Event.Over over -> line(id, "", FaultPhrases.end(over.act()), "");
-                    default -> null;
-                });
-    }
-
-    private Line line(int id, String who, String what, String note) {
-        long nanos = graph.nanos(moment(id));
-        return new Line(nanos < 0 ? "at init" : Phrases.time(nanos), nanos / 1e6, who, what, note, id);
-    }
-
-    private String fate(TracedMessage message) {
-        if (message.drop().isPresent()) {
-            return FaultPhrases.dropNote(message.drop().get(), message);
-        }
-        var notes = new ArrayList<String>();
-        message.fault().map(FaultPhrases::begin).ifPresent(notes::add);
-        if (message.replies().isEmpty()) {
-            if (isReplyDue(message) && !message.deliveries().isEmpty()) {
-                notes.add("no reply");
+        var kept = new LinkedHashSet<>(marked.reversed());
+        nearestFirst.stream()
+                .filter(index -> isOperationOrFault(rows.get(index).events().getFirst()))
+                .limit(MAX_ROWS / 2)
+                .forEach(kept::add);
+        var types = new HashSet<String>();
+        for (int index : nearestFirst) {
+            boolean hasNewType = types.addAll(typesOf(rows.get(index).events().stream()));
+            if (hasNewType) {
+                kept.add(index);
             }
-        } else if (separateReply(message).isEmpty()) {
-            notes.add(replyNote(message.replies().getFirst()));
         }
-        return String.join("; ", notes);
+        kept.addAll(nearestFirst);
+        List<Row> shown =
+                kept.stream().limit(MAX_ROWS - 1).sorted().map(rows::get).toList();
+        return Stream.concat(shown.stream().map(Row::line), Stream.of(leftOut(shown)))
+                .toList();
     }
 
-    /** A process may put a {@code msg_id} into a message that needs no reply, such as one that it forwards. */
-    private boolean isReplyDue(TracedMessage message) {
-        return message.expectsReply() && !(graph.trace().isFromWire() && message.isBetweenNodes());
+    private boolean isOperationOrFault(int id) {
+        Optional<TracedMessage> request =
+                graph.messageOf(id).map(message -> message.request().orElse(message));
+        return request.filter(operations::contains).isPresent()
+                || graph.event(id) instanceof Event.Over
+                || !faultsOf(id).isEmpty();
     }
 
-    private static String replyNote(TracedMessage reply) {
-        var verb = Endpoints.isService(reply.src()) ? " returns " : " replies ";
-        return reply.src() + verb + Bodies.reply(reply.body());
+    private List<Act> faultsOf(int id) {
+        return graph.event(id) instanceof Event.Began began
+                ? List.of(began.act())
+                : graph.messageOf(id).map(TracedMessage::faults).orElse(List.of());
     }
 
-    /** Gives the reason only if the finding does not. */
-    private String describeStop(Event.Threw stop) {
-        return finding.statement().contains(stop.message()) ? "is stopped by the simulator" : stop.message();
+    private static int distance(int index, List<Integer> others) {
+        return others.stream().mapToInt(other -> Math.abs(other - index)).min().orElse(0);
+    }
+
+    private List<String> typesOf(Stream<Integer> events) {
+        return events.flatMap(id -> graph.messageOf(id).stream())
+                .map(TracedMessage::type)
+                .toList();
+    }
+
+    private Line leftOut(List<Row> kept) {
+        Set<Integer> shown = kept.stream().flatMap(row -> row.events().stream()).collect(Collectors.toSet());
+        Set<Act> shownFaults =
+                shown.stream().flatMap(id -> faultsOf(id).stream()).collect(Collectors.toSet());
+        Predicate<TracedMessage> isHidden =
+                message -> !shown.contains(message.sent()) && !shown.contains(traceRows.rowOf(message));
+        Stream<String> requests = operations.stream().filter(isHidden).map(_ -> "operation");
+        Stream<String> faults = graph.effectiveFaults().stream()
+                .filter(act -> !shownFaults.contains(act))
+                .map(_ -> "fault");
+        Stream<String> messages = graph.messages().stream().filter(isHidden).map(_ -> "message");
+        List<String> counts = Stream.of(requests, faults, messages)
+                .flatMap(nouns -> Phrases.counts(nouns).stream())
+                .toList();
+        String what = counts.isEmpty() ? "some steps of the nodes" : Phrases.list(counts);
+        return new Line(OMISSION, null, "", "Left out: " + what + ". " + ExplanationText.SEE_ALL, "");
     }
 }

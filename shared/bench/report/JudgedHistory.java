@@ -9,7 +9,6 @@ import bench.checker.Quantiles;
 import bench.checker.txn.ConsistencyModels;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
-import bench.explain.Timeline;
 import bench.explain.graph.Phrases;
 import bench.history.History;
 import bench.history.Op;
@@ -117,17 +116,18 @@ public record JudgedHistory(
      * it matters which of them overlap, so their ends are shown too.
      */
     private static Explanation.Line line(Operation<?> operation, Evidence evidence) {
-        var line = Timeline.line(operation, evidence.key());
         var invocation = operation.invocation();
-        var note = line.note();
+        var note = operation.isOk() ? "" : operation.isFailed() ? "failed" : "outcome unknown";
         if (!evidence.context().isEmpty() && !operation.isIndefinite()) {
             var end = operation.completion();
             note = (operation.isOk() ? "ok" : note) + " at "
                     + (end.hasTime() ? Phrases.time(end.timeNanos()) : end.when());
         }
+        long nanos = operation.startNanos();
+        String what = Phrases.operation(operation, evidence.key());
         return invocation.hasTime()
-                ? new Explanation.Line(line.time(), line.timeMs(), line.who(), line.what(), note)
-                : new Explanation.Line(invocation.when(), null, line.who(), line.what(), note);
+                ? new Explanation.Line(Phrases.time(nanos), nanos / 1e6, invocation.client(), what, note)
+                : new Explanation.Line(invocation.when(), null, invocation.client(), what, note);
     }
 
     private static Models consistency(Findings findings) {

@@ -14,9 +14,11 @@ class ExplanationTextTest {
 
     @Test
     void aLongMessageLeavesRoomForItsFate() {
-        String line = line(LONG, "dropped by the partition n0 | n1");
-        assertTrue(line.matches(".*… {2,}dropped by the partition n0 \\| n1"), line);
-        assertTrue(line.length() <= ExplanationText.COLUMNS, line);
+        List<String> lines =
+                line(LONG, "dropped by the partition n0 | n1").lines().toList();
+        assertTrue(lines.getFirst().endsWith("…"), lines::toString);
+        assertEquals("dropped by the partition n0 | n1", lines.getLast().strip());
+        assertTrue(lines.stream().allMatch(line -> line.length() <= ExplanationText.COLUMNS), lines::toString);
     }
 
     @Test
@@ -74,7 +76,7 @@ class ExplanationTextTest {
     }
 
     private static String line(String what, String note) {
-        return ExplanationText.inColumns(List.of(new Line("3086 ms", 3086.0, "n0 -> n1", what, note)))
-                .getFirst();
+        return String.join(
+                "\n", ExplanationText.inColumns(List.of(new Line("3086 ms", 3086.0, "n0 -> n1", what, note))));
     }
 }

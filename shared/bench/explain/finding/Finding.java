@@ -10,8 +10,8 @@ import sim.event.Place;
  * @param cause the general pattern that the facts match, if any
  * @param statement the facts, followed by a line for each recorded step. It stays true if a re-run refutes the cause.
  *     Its first line is empty if the timeline and the checker's words say it all.
- * @param events the events for the timeline, most important first. A send stands for its message and its reply. The
- *     timeline adds the operations of the checker's evidence.
+ * @param events the events that the trace marks, beside the checker's evidence. A send stands for its message and its
+ *     reply.
  * @param culprits the sends and state changes that a diagram highlights
  * @param suspect the line with the mistake, if the run shows that
  */

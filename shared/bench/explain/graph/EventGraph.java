@@ -231,6 +231,13 @@ public final class EventGraph {
                 .toList();
     }
 
+    /** Returns the first request of each main operation. One that only changes its client has none. */
+    public List<TracedMessage> mainRequests() {
+        return mainOperations().stream()
+                .flatMap(operation -> operation.requests().stream().limit(1))
+                .toList();
+    }
+
     /** Returns the operation that a line of the history invokes or completes. */
     public Optional<TracedOperation> operationAt(int historyLine) {
         return Optional.ofNullable(operationsByLine.get(historyLine));

@@ -49,7 +49,7 @@ public final class Phrases {
 
     /** Returns {@code noun}, in the plural unless {@code count} is 1. */
     public static String noun(long count, String noun) {
-        if (count == 1 || noun.equals("cas")) {
+        if (count == 1 || noun.equals("cas") || noun.endsWith("_offsets")) {
             return noun;
         }
         return noun + (noun.matches(".*(s|sh|o)") ? "es" : "s");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import node.Message;
 import sim.event.Place;
 import sim.fault.Act;
@@ -84,6 +85,16 @@ public final class TracedMessage {
     /** Returns the fault that dropped, delayed or duplicated this message alone. A partition is not such a fault. */
     public Optional<Act> fault() {
         return fault;
+    }
+
+    /** Returns its {@link #drop} and its {@link #fault}. */
+    public List<Act> faults() {
+        return Stream.concat(drop.stream(), fault.stream()).distinct().toList();
+    }
+
+    /** Returns the client's request that led to it, through any messages and timers. That may be an {@code init}. */
+    public Optional<TracedMessage> origin() {
+        return Endpoints.isClient(src()) ? Optional.of(this) : sender.flatMap(TracedTask::origin);
     }
 
     /** Returns the request that this message replies to. */

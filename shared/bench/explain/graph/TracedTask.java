@@ -18,6 +18,7 @@ public final class TracedTask {
     private final String node;
     private final Optional<TracedMessage> message;
     private final Optional<TracedTask> setBy;
+    private final Optional<TracedMessage> origin;
     final List<Integer> events = new ArrayList<>();
     Optional<Event.Ended> end = Optional.empty();
 
@@ -26,6 +27,7 @@ public final class TracedTask {
         this.node = node;
         this.message = message;
         this.setBy = setBy;
+        this.origin = message.flatMap(TracedMessage::origin).or(() -> setBy.flatMap(TracedTask::origin));
     }
 
     /** Returns the number that {@code --trace} shows. */
@@ -50,6 +52,11 @@ public final class TracedTask {
     /** Returns the task that scheduled it. */
     public Optional<TracedTask> parent() {
         return setBy;
+    }
+
+    /** See {@link TracedMessage#origin}. */
+    public Optional<TracedMessage> origin() {
+        return origin;
     }
 
     /** Returns whether this is {@code other}, or a task that {@code other} started directly or indirectly. */

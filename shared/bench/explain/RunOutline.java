@@ -1,0 +1,124 @@
+package bench.explain;
+
+import bench.explain.graph.Endpoints;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedOperation;
+import bench.explain.graph.TracedTask;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import sim.event.Event;
+import sim.fault.Act;
+import sim.fault.Cut;
+
+/**
+ * The events that a trace shows, whatever the diagnosis: the operations, the faults, uncaught exceptions, and the
+ * servers' messages from the first operation on.
+ *
+ * <p>The final phase asks every node the same, and shrinking does not reduce it. So it is shown only up to the checker's
+ * evidence, and without the other requests that change nothing. Each type of server message appears all the same.
+ */
+final class RunOutline {
+    private static final Set<String> STORE_UPDATES = Set.of("write_ok", "cas_ok");
+
+    private final EventGraph graph;
+    private final Set<Act> faults;
+    private final Set<TracedMessage> shown = new HashSet<>();
+    private final Set<TracedMessage> skipped = new HashSet<>();
+
+    private RunOutline(EventGraph graph) {
+        this.graph = graph;
+        this.faults = new HashSet<>(graph.effectiveFaults());
+    }
+
+    static List<Integer> of(EventGraph graph, List<TracedOperation> evidence) {
+        var outline = new RunOutline(graph);
+        int end = outline.end(evidence);
+        outline.addRequests(evidence, end);
+        outline.addServerMessages(end);
+        return IntStream.range(0, graph.size())
+                .filter(outline::includes)
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the start of the final phase, or the end of the evidence if that is later. */
+    private int end(List<TracedOperation> evidence) {
+        int mainCount = graph.mainOperations().size();
+        if (evidence.isEmpty() || mainCount == graph.operations().size()) {
+            return graph.size();
+        }
+        return evidence.stream()
+                .map(operation -> operation.completed().orElse(graph.size()))
+                .reduce(graph.operations().get(mainCount).invoked(), Math::max);
+    }
+
+    private void addRequests(List<TracedOperation> evidence, int end) {
+        graph.mainOperations().forEach(operation -> shown.addAll(operation.requests()));
+        evidence.forEach(operation -> shown.addAll(operation.requests()));
+        graph.operations().forEach(operation -> skipped.addAll(operation.requests()));
+        IntStream.range(0, end)
+                .filter(this::isEffect)
+                .boxed()
+                .flatMap(id -> graph.taskOf(id).flatMap(TracedTask::origin).stream())
+                .filter(skipped::contains)
+                .forEach(shown::add);
+        skipped.removeAll(shown);
+    }
+
+    private boolean isEffect(int id) {
+        return switch (graph.event(id)) {
+            case Event.Changed changed -> Endpoints.isNode(changed.node());
+            case Event.Threw threw -> Endpoints.isNode(threw.node());
+            case Event.Sent sent -> STORE_UPDATES.contains(sent.content().type());
+            default -> false;
+        };
+    }
+
+    private void addServerMessages(int end) {
+        int start =
+                graph.operations().isEmpty() ? 0 : graph.operations().getFirst().invoked();
+        var types = new HashSet<String>();
+        var firstSkipped = new HashMap<String, TracedMessage>();
+        for (TracedMessage message : graph.messages()) {
+            if (!message.isBetweenServers() || message.request().isPresent() || message.sent() < start) {
+                continue;
+            }
+            if (message.sent() < end
+                    && message.origin().filter(skipped::contains).isEmpty()) {
+                shown.add(message);
+                types.add(message.type());
+            } else {
+                firstSkipped.putIfAbsent(message.type(), message);
+            }
+        }
+        firstSkipped.keySet().removeAll(types);
+        for (TracedMessage message : firstSkipped.values()) {
+            shown.add(message);
+            message.origin().filter(skipped::contains).ifPresent(shown::add);
+        }
+    }
+
+    /** A partition needs no row for its beginning, because each message that it drops names it. */
+    private boolean includes(int id) {
+        return switch (graph.event(id)) {
+            case Event.Sent sent -> includes(graph.message(sent.message()));
+            case Event.Began began -> !(began.act().effect() instanceof Cut);
+            case Event.Over over -> faults.contains(over.act());
+            case Event.Threw _ ->
+                graph.taskOf(id)
+                        .filter(task -> Endpoints.isNode(task.node()))
+                        .filter(task ->
+                                task.message().flatMap(TracedMessage::rejection).isEmpty())
+                        .isPresent();
+            default -> false;
+        };
+    }
+
+    private boolean includes(TracedMessage message) {
+        return !message.faults().isEmpty() || shown.contains(message.request().orElse(message));
+    }
+}

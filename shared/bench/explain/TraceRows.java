@@ -1,0 +1,212 @@
+package bench.explain;
+
+import bench.explain.Explanation.Line;
+import bench.explain.graph.Bodies;
+import bench.explain.graph.Endpoints;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FaultPhrases;
+import bench.explain.graph.Phrases;
+import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedTask;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import sim.event.Event;
+
+/** Puts events into rows. Events that repeat share a row, and so do most requests and their replies. */
+final class TraceRows {
+    /** A line, and the events that it stands for. */
+    record Row(Line line, List<Integer> events) {}
+
+    private record Cells(String who, String what, String note) {}
+
+    private final EventGraph graph;
+    private final Set<Integer> marks;
+
+    /** A mark on anything that happens to a request or its reply is a mark on both. */
+    TraceRows(EventGraph graph, Stream<Integer> marked) {
+        this.graph = graph;
+        this.marks = marked.flatMap(
+                        id -> graph.messageOf(id).map(TraceRows::exchange).orElse(Stream.of(id)))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<Integer> exchange(TracedMessage message) {
+        TracedMessage request = message.request().orElse(message);
+        return Stream.concat(Stream.of(request), request.replies().stream()).map(TracedMessage::sent);
+    }
+
+    /** Returns the rows of these events and of the marked ones, in order. */
+    List<Row> of(Collection<Integer> events) {
+        List<Integer> ids = Stream.concat(events.stream(), marks.stream())
+                .map(id -> graph.messageOf(id).map(this::rowOf).orElse(id))
+                .distinct()
+                .sorted(Comparator.comparing(this::moment))
+                .toList();
+        var messages = new ArrayList<TracedMessage>();
+        var exceptions = new HashMap<Optional<Cells>, List<Integer>>();
+        var groups = new ArrayList<List<Integer>>();
+        for (int id : ids) {
+            switch (graph.event(id)) {
+                case Event.Sent sent -> messages.add(graph.message(sent.message()));
+                case Event.Threw _ ->
+                    exceptions
+                            .computeIfAbsent(cells(id), _ -> new ArrayList<>())
+                            .add(id);
+                default -> groups.add(List.of(id));
+            }
+        }
+        groups.addAll(exceptions.values());
+        for (List<TracedMessage> repeats : Repeats.of(messages, graph, marks)) {
+            groups.add(repeats.stream().map(TracedMessage::sent).toList());
+        }
+        Set<Integer> firsts = groups.stream().map(List::getFirst).collect(Collectors.toSet());
+        return groups.stream()
+                .sorted(Comparator.comparing(group -> moment(group.getFirst())))
+                .flatMap(group -> cells(group.getFirst()).map(cells -> row(cells, group, firsts)).stream())
+                .toList();
+    }
+
+    /** Returns the send whose row shows a message. */
+    int rowOf(TracedMessage message) {
+        return message.request()
+                .filter(request -> replyInRow(request).equals(Optional.of(message)))
+                .orElse(message)
+                .sent();
+    }
+
+    /** A reply needs its own row if a fault hit it, or if its content may depend on what other tasks did meanwhile. */
+    private Optional<TracedMessage> replyInRow(TracedMessage request) {
+        return request.replies().stream()
+                .findFirst()
+                .filter(reply -> reply.faults().isEmpty())
+                .filter(reply -> Bodies.payload(reply.body()).isEmpty() || !isInterleaved(request, reply));
+    }
+
+    private boolean isInterleaved(TracedMessage request, TracedMessage reply) {
+        return IntStream.range(arrival(request), reply.sent())
+                .filter(id -> graph.event(id) instanceof Event.Changed change
+                        && change.node().equals(reply.src()))
+                .anyMatch(id -> !graph.taskOf(id).flatMap(TracedTask::origin).equals(request.origin()));
+    }
+
+    /** Returns the event that dates a row. A request to a store stands where the store applied it. */
+    private int moment(int id) {
+        return graph.messageOf(id)
+                .filter(message -> Endpoints.isService(message.dest()))
+                .map(TraceRows::arrival)
+                .orElse(id);
+    }
+
+    private static int arrival(TracedMessage message) {
+        return message.deliveries().isEmpty()
+                ? message.sent()
+                : message.deliveries().getFirst().start();
+    }
+
+    /** @param firsts the first event of every row */
+    private Row row(Cells cells, List<Integer> events, Set<Integer> firsts) {
+        int first = events.getFirst();
+        String note = events.size() > 1
+                ? joined(repetition(cells, events), cells.note())
+                : graph.messageOf(first)
+                        .map(message -> withTimes(message, firsts))
+                        .orElse(cells.note());
+        Integer mark = events.stream().filter(marks::contains).findFirst().orElse(null);
+        double millis = graph.nanos(moment(first)) / 1e6;
+        return new Row(new Line(time(moment(first)), millis, cells.who(), cells.what(), note, mark), events);
+    }
+
+    private String repetition(Cells first, List<Integer> events) {
+        boolean isSame = events.stream().map(this::cells).allMatch(Optional.of(first)::equals);
+        return events.size() + (isSame ? " times" : " times, values vary") + ", until "
+                + time(moment(events.getLast()));
+    }
+
+    /** Adds the times that the order of the rows would give wrongly: of an overtaken message, and of a slow reply. */
+    private String withTimes(TracedMessage message, Set<Integer> firsts) {
+        boolean isOvertaken = message.fault().isEmpty()
+                && sentBetween(moment(message.sent()), arrival(message), firsts)
+                        .filter(later -> later.dest().equals(message.dest()))
+                        .anyMatch(later -> later.arrivesBefore(arrival(message)));
+        String replyTime = replyInRow(message)
+                .filter(reply -> sentBetween(arrival(message), reply.sent(), firsts)
+                        .anyMatch(later ->
+                                Endpoints.isClient(later.src()) && !later.src().equals(message.src())))
+                .filter(reply -> !time(reply.sent()).equals(time(message.sent())))
+                .map(reply -> " " + graph.when(reply.sent()))
+                .orElse("");
+        boolean looksInstant = time(arrival(message)).equals(time(message.sent()));
+        String arrives = looksInstant ? "overtaken" : "arrives " + graph.when(arrival(message));
+        return joined(isOvertaken ? arrives : "", fate(message) + replyTime);
+    }
+
+    private Stream<TracedMessage> sentBetween(int after, int before, Set<Integer> among) {
+        return IntStream.range(after + 1, before)
+                .boxed()
+                .filter(among::contains)
+                .flatMap(id -> graph.messageOf(id).stream());
+    }
+
+    private String time(int id) {
+        return graph.nanos(id) < 0 ? "at init" : Phrases.time(graph.nanos(id));
+    }
+
+    private Optional<Cells> cells(int id) {
+        return Optional.ofNullable(
+                switch (graph.event(id)) {
+                    case Event.Sent sent -> {
+                        TracedMessage message = graph.message(sent.message());
+                        yield new Cells(message.route(), message.text(), fate(message));
+                    }
+                    case Event.Changed changed -> step(id, Phrases.change(changed));
+                    case Event.Declared declared -> step(id, Phrases.declaration(declared));
+                    case Event.Awaits _ -> step(id, "awaits");
+                    case Event.Threw threw when threw.isStop() -> step(id, threw.message());
+                    case Event.Threw threw -> step(id, "throws " + Phrases.exception(threw));
+                    case Event.Ended _ -> step(id, "the task ends");
+                    case Event.Began began -> new Cells("", FaultPhrases.begin(began.act()), "");
+                    case Event.Over over -> new Cells("", FaultPhrases.end(over.act()), "");
+                    default -> null;
+                });
+    }
+
+    private Cells step(int id, String what) {
+        return new Cells(
+                graph.endpointOf(id).orElse(""),
+                what,
+                graph.placeOf(id).map(graph::name).orElse(""));
+    }
+
+    private String fate(TracedMessage message) {
+        if (message.drop().isPresent()) {
+            return FaultPhrases.dropNote(message.drop().get(), message);
+        }
+        String reply = replyInRow(message).map(TraceRows::replyNote).orElse(isUnanswered(message) ? "no reply" : "");
+        return joined(message.fault().map(FaultPhrases::begin).orElse(""), reply);
+    }
+
+    /** A process may put a {@code msg_id} into a message that needs no reply, such as one that it forwards. */
+    private boolean isUnanswered(TracedMessage message) {
+        boolean isReplyDue = message.expectsReply() && !(graph.trace().isFromWire() && message.isBetweenNodes());
+        return isReplyDue
+                && message.replies().isEmpty()
+                && !message.deliveries().isEmpty();
+    }
+
+    private static String replyNote(TracedMessage reply) {
+        String verb = Endpoints.isService(reply.src()) ? " returns " : " replies ";
+        return reply.src() + verb + Bodies.reply(reply.body());
+    }
+
+    private static String joined(String first, String second) {
+        return first.isEmpty() || second.isEmpty() ? first + second : first + "; " + second;
+    }
+}
