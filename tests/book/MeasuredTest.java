@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import bench.explain.story.PrintedTrace;
 import bench.process.Children;
 import bench.report.html.ReportPage;
 import cli.Check;
@@ -131,6 +132,7 @@ class MeasuredTest {
     void aFailureHappensAgain(Recipe recipe) throws IOException {
         String output = Check.run(recipe.words()).out();
         assertContains(output, ": " + recipe.command());
+        PrintedTrace.in(output.lines().toList()).assertWholeOrSaysSo();
         if (Result.of(ROOT, recipe).shown(ROOT).isPresent()) { // a page may show only the diagram
             int begin = output.lastIndexOf('\n', output.indexOf("  ✗ ")) + 1;
             assertShown(recipe, output.substring(begin));

@@ -2,6 +2,7 @@ package gallery;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import bench.explain.story.PrintedTrace;
 import bench.support.ExitCodes;
 import cli.Check;
 import java.io.IOException;
@@ -29,8 +30,9 @@ final class FieldGuideTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("gallery.FieldGuideEntry#all")
     void theCommandPrintsTheTrace(FieldGuideEntry entry) {
-        Check check =
-                Check.line("check " + entry.node() + " " + entry.options()).failsWith();
+        Check check = Check.line("check " + entry.node() + " " + entry.options() + " --trace")
+                .failsWith();
+        PrintedTrace.in(check.lines()).assertWholeOrSaysSo();
 
         List<String> shown =
                 check.lines().stream().filter(entry.trace()::contains).toList();

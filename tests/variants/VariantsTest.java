@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.ExplanationText;
 import bench.explain.Investigation;
+import bench.explain.story.PrintedTrace;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -108,6 +109,7 @@ final class VariantsTest {
         var story = found.orElseThrow().explanation();
         var text = String.join("\n", ExplanationText.of(story));
         assertFalse(story.events().isEmpty() && story.lines().isEmpty(), text);
+        PrintedTrace.in(text.lines().toList()).assertWholeOrSaysSo();
         assertFalse(story.why().contains("could not trace"), text);
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import sim.fault.Act;
 import tools.jackson.databind.JsonNode;
 
@@ -42,8 +43,12 @@ final class Repeats {
         this.marks = marks;
     }
 
-    /** @param marks the sends of which no field is ignored, because the diagnosis may quote it */
-    static List<List<TracedMessage>> of(List<TracedMessage> messages, EventGraph graph, Set<Integer> marks) {
+    /**
+     * @param marks the sends of which no field is ignored, because the diagnosis may quote it
+     * @param isUnusual a message that matches this is not grouped with one that does not
+     */
+    static List<List<TracedMessage>> of(
+            List<TracedMessage> messages, EventGraph graph, Set<Integer> marks, Predicate<TracedMessage> isUnusual) {
         var repeats = new Repeats(graph.mainOperations().size() + SPARE_VALUES, marks);
         for (TracedMessage message : messages) {
             repeats.count(message);
@@ -54,7 +59,9 @@ final class Repeats {
         for (TracedMessage message : messages) {
             Content content = repeats.content(message);
             List<TracedMessage> group = latest.get(content);
-            if (group == null || !repeats.result(group.getLast()).equals(repeats.result(message))) {
+            if (group == null
+                    || isUnusual.test(group.getLast()) != isUnusual.test(message)
+                    || !repeats.result(group.getLast()).equals(repeats.result(message))) {
                 group = new ArrayList<>();
                 groups.add(group);
                 latest.put(content, group);

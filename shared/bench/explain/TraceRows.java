@@ -22,6 +22,8 @@ import sim.event.Event;
 
 /** Puts events into rows. Events that repeat share a row, and so do most requests and their replies. */
 final class TraceRows {
+    private static final long LATE_NANOS = 500_000_000;
+
     /** A line, and the events that it stands for. */
     record Row(Line line, List<Integer> events) {}
 
@@ -64,7 +66,7 @@ final class TraceRows {
             }
         }
         groups.addAll(exceptions.values());
-        for (List<TracedMessage> repeats : Repeats.of(messages, graph, marks)) {
+        for (List<TracedMessage> repeats : Repeats.of(messages, graph, marks, this::isUnusual)) {
             groups.add(repeats.stream().map(TracedMessage::sent).toList());
         }
         Set<Integer> firsts = groups.stream().map(List::getFirst).collect(Collectors.toSet());
@@ -72,6 +74,11 @@ final class TraceRows {
                 .sorted(Comparator.comparing(group -> moment(group.getFirst())))
                 .flatMap(group -> cells(group.getFirst()).map(cells -> row(cells, group, firsts)).stream())
                 .toList();
+    }
+
+    private boolean isUnusual(TracedMessage message) {
+        return isLate(message)
+                || !message.replies().isEmpty() && replyInRow(message).isEmpty();
     }
 
     /** Returns the send whose row shows a message. */
@@ -82,12 +89,16 @@ final class TraceRows {
                 .sent();
     }
 
-    /** A reply needs its own row if a fault hit it, or if its content may depend on what other tasks did meanwhile. */
+    /** A reply needs its own row if it is late, a fault hit it, or it may depend on what other tasks did meanwhile. */
     private Optional<TracedMessage> replyInRow(TracedMessage request) {
         return request.replies().stream()
                 .findFirst()
-                .filter(reply -> reply.faults().isEmpty())
+                .filter(reply -> reply.faults().isEmpty() && !isLate(reply))
                 .filter(reply -> Bodies.payload(reply.body()).isEmpty() || !isInterleaved(request, reply));
+    }
+
+    private boolean isLate(TracedMessage message) {
+        return graph.nanos(arrival(message)) - graph.nanos(moment(message.sent())) > LATE_NANOS;
     }
 
     private boolean isInterleaved(TracedMessage request, TracedMessage reply) {
@@ -117,7 +128,7 @@ final class TraceRows {
         String note = events.size() > 1
                 ? joined(repetition(cells, events), cells.note())
                 : graph.messageOf(first)
-                        .map(message -> withTimes(message, firsts))
+                        .map(message -> joined(arrivalNote(message, firsts), cells.note() + replyTime(message, firsts)))
                         .orElse(cells.note());
         Integer mark = events.stream().filter(marks::contains).findFirst().orElse(null);
         double millis = graph.nanos(moment(first)) / 1e6;
@@ -130,22 +141,27 @@ final class TraceRows {
                 + time(moment(events.getLast()));
     }
 
-    /** Adds the times that the order of the rows would give wrongly: of an overtaken message, and of a slow reply. */
-    private String withTimes(TracedMessage message, Set<Integer> firsts) {
-        boolean isOvertaken = message.fault().isEmpty()
-                && sentBetween(moment(message.sent()), arrival(message), firsts)
-                        .filter(later -> later.dest().equals(message.dest()))
-                        .anyMatch(later -> later.arrivesBefore(arrival(message)));
-        String replyTime = replyInRow(message)
-                .filter(reply -> sentBetween(arrival(message), reply.sent(), firsts)
-                        .anyMatch(later ->
-                                Endpoints.isClient(later.src()) && !later.src().equals(message.src())))
-                .filter(reply -> !time(reply.sent()).equals(time(message.sent())))
-                .map(reply -> " " + graph.when(reply.sent()))
+    /** Says when a message arrived, if the order of the rows would suggest otherwise. */
+    private String arrivalNote(TracedMessage message, Set<Integer> firsts) {
+        int arrival = arrival(message);
+        boolean isOvertaken = sentBetween(moment(message.sent()), arrival, firsts)
+                .anyMatch(later -> later.dest().equals(message.dest()) && later.arrivesBefore(arrival));
+        if (message.fault().isPresent() || !isOvertaken && !isLate(message)) {
+            return "";
+        }
+        return time(arrival).equals(time(message.sent())) ? "overtaken" : "arrives " + graph.when(arrival);
+    }
+
+    /** Says when the reply was sent, if another client's request began before that. */
+    private String replyTime(TracedMessage request, Set<Integer> firsts) {
+        return replyInRow(request)
+                .map(TracedMessage::sent)
+                .filter(reply -> !time(reply).equals(time(request.sent())))
+                .filter(reply -> sentBetween(arrival(request), reply, firsts)
+                        .map(TracedMessage::src)
+                        .anyMatch(Endpoints::isClient))
+                .map(reply -> " " + graph.when(reply))
                 .orElse("");
-        boolean looksInstant = time(arrival(message)).equals(time(message.sent()));
-        String arrives = looksInstant ? "overtaken" : "arrives " + graph.when(arrival(message));
-        return joined(isOvertaken ? arrives : "", fate(message) + replyTime);
     }
 
     private Stream<TracedMessage> sentBetween(int after, int before, Set<Integer> among) {

@@ -200,7 +200,7 @@ record RunData(
             List<SourceLine> lines,
             List<Cost> costs) {}
 
-    /** A line of an explanation's timeline, and the event that it describes. */
+    /** A row of an explanation's trace. Only a marked row has an event. */
     record Moment(String time, String who, String what, String note, int event) {}
 
     /** The messages of one type, if a run sent too many. */

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * For each faulty node in {@code cases.txt}, the judge finds the anomaly, names the expected cause and points at
- * no correct line, in an explanation that fits on a screen. The wording is free to change.
+ * no correct line, in a short diagnosis below a whole trace. The wording is free to change.
  */
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
@@ -38,7 +38,7 @@ class BlameTest {
     private static final String MARK = "// blamed";
     private static final String ARROW = "    --> ";
     private static final int MAX_SEEDS = 100;
-    private static final int MAX_LINES = 22;
+    private static final int MAX_DIAGNOSIS_LINES = 18;
     private static final int MAX_COLUMNS = 100;
 
     @TempDir
@@ -106,6 +106,7 @@ class BlameTest {
         String printed = String.join("\n", explanation.printed());
 
         assertFitsOnAScreen(explanation.printed());
+        PrintedTrace.in(explanation.printed()).assertWholeOrSaysSo();
         assertEquals(faulty.cause(), explanation.cause(), printed);
         assertEquals(faulty.shown(), howShown(faulty.blamedLines(), explanation), printed);
     }
@@ -152,7 +153,9 @@ class BlameTest {
     }
 
     private static void assertFitsOnAScreen(List<String> printed) {
-        assertTrue(printed.size() <= MAX_LINES, () -> String.join("\n", printed));
+        assertTrue(
+                printed.size() - PrintedTrace.in(printed).lines().size() <= MAX_DIAGNOSIS_LINES,
+                () -> String.join("\n", printed));
         // The last line is the replay command, which is never wrapped so that it can be copied.
         for (String line : printed.subList(0, printed.size() - 1)) {
             assertTrue(line.length() <= MAX_COLUMNS, line);

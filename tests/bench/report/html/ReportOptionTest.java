@@ -2,7 +2,6 @@ package bench.report.html;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.process.ShellNode;
@@ -78,7 +77,8 @@ class ReportOptionTest {
         assertTrue(shrunk.at("/notes/0").asString().contains("shrunk to 2 nodes"), shrunk.get("notes")::toString);
         assertFalse(shrunk.at("/explanation/culprits").isEmpty());
         for (JsonNode moment : shrunk.at("/explanation/timeline")) {
-            assertNotEquals(RunData.NONE, moment.get("event").asInt(), moment::toString);
+            boolean isMarked = !moment.get("what").asString().equals("the partition heals");
+            assertEquals(isMarked, moment.get("event").asInt() != RunData.NONE, moment::toString);
         }
 
         JsonNode whole = report(ExitCodes.FAIL, FLOOD_ONCE, "--seed=1", "--no-story");
