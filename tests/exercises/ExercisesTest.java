@@ -3,6 +3,10 @@ package exercises;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import bench.explain.story.PrintedTrace;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import workshop.judge.Submission;
 import bench.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,13 +49,17 @@ final class ExercisesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("starters")
-    void starterFailsForItsStatedReason(String id) {
+    void starterFailsForItsStatedReason(String id) throws SourceProblem {
         Exercise exercise = exercise(id);
+        var check = new ExerciseCheck(_ -> {});
 
-        Judgement judgement = ExerciseCheck.judge(exercise, fileInNewWorkspace(exercise));
+        Judgement judgement = check.judge(Submission.of(exercise, NodeSource.read(fileInNewWorkspace(exercise))));
 
         var failed = assertInstanceOf(Judgement.Failed.class, judgement, judgement::summary);
         assertEquals(exercise.anomaly(), failed.anomaly(), judgement::summary);
+        if (Matrix.isFullRun() && id.matches("[1-6].*")) { // Shrinking the later stages is slow.
+            PrintedTrace.in(check.explain().lines()).assertWholeOrSaysSo();
+        }
     }
 
     @ParameterizedTest(name = "{0}")

@@ -60,11 +60,11 @@ class BrokenInvariantTest {
         return check.out();
     }
 
-    private static List<String> messagesBetweenNodes(String explanation) {
+    private static List<String> markedMessages(String explanation) {
         return explanation
                 .lines()
-                .filter(line -> line.matches(".* n\\d -> n\\d .*"))
-                .map(line -> line.substring(line.indexOf('n')).replaceAll(" +", " "))
+                .filter(line -> line.matches(">.* n\\d -> n\\d .*"))
+                .map(line -> line.replaceAll(".* (n\\d -> n\\d) +(\\w+).*", "$1 $2"))
                 .sorted()
                 .toList();
     }
@@ -77,7 +77,7 @@ class BrokenInvariantTest {
         assertTrue(out.matches("(?s).*Fields read .* grants +\\[n\\d, n\\d] +since .*"), out);
         assertEquals(
                 List.of("n0 -> n1 grant", "n1 -> n0 grant", "n2 -> n0 grant", "n2 -> n1 grant"),
-                messagesBetweenNodes(out),
+                markedMessages(out),
                 out);
     }
 
@@ -85,6 +85,6 @@ class BrokenInvariantTest {
     void aFailedAssertionComesWithTheMessagesThatItCounted() throws IOException {
         String out = explain("assert id().equals(\"n0\") : \"only n0 may own the lock\";");
 
-        assertEquals(List.of("n0 -> n1 grant", "n2 -> n1 grant"), messagesBetweenNodes(out), out);
+        assertEquals(List.of("n0 -> n1 grant", "n2 -> n1 grant"), markedMessages(out), out);
     }
 }

@@ -76,12 +76,12 @@ class InvestigationTest {
 
     @Tag("long")
     @Test
-    void theTimelineShowsTheDropThatMattersAndNoOther() throws SourceProblem {
+    void theTimelineMarksTheDropThatMattersAndNoOther() throws SourceProblem {
         String options = "-w g-counter --node-count 3 --rate 10 --time-limit 20 --nemesis partition";
         Explanation explanation =
                 Subject.of("tests/gallery/nodes/4-adds-twice.java", options).explain();
         List<String> dropped = explanation.events().stream()
-                .filter(line -> line.note().startsWith("dropped"))
+                .filter(line -> line.isMarked() && line.note().contains("dropped"))
                 .map(Explanation.Line::what)
                 .toList();
         assertEquals(List.of("apply_ok"), dropped);

@@ -87,7 +87,7 @@ class PythonNodesTest {
     void aForwardedRequestIsShownWithTheOtherNodesReply() throws Exception {
         String server = traced(forwards.get()).evidence().getFirst().server();
         String peer = server.equals("n0") ? "n1" : "n0";
-        List<Line> timeline = explanation(forwards.get()).events();
+        List<Line> timeline = marked(explanation(forwards.get()));
         assertEquals(peer + " replies 99", timeline.getFirst().note(), timeline::toString);
         assertTrue(timeline.getFirst().who().endsWith(server), timeline::toString);
         assertTrue(timeline.stream().noneMatch(line -> line.note().contains("no reply")), timeline::toString);
@@ -112,7 +112,7 @@ class PythonNodesTest {
     void aReadIsNotCreditedWithTheStoreRequestsOfAWrite() throws Exception {
         Explanation explanation = explanation(readsForAnother.get());
         assertTrue(explanation.why().contains("replied `99`"), explanation::why);
-        assertFalse(explanation.toString().contains("settings"), explanation::toString);
+        assertFalse((explanation.why() + marked(explanation)).contains("settings"), explanation::toString);
     }
 
     @Test
@@ -127,7 +127,7 @@ class PythonNodesTest {
                         .anyMatch(line -> line.who().equals(facts.group(3) + " -> " + facts.group(1))
                                 && line.what().contains("[w " + key + " " + facts.group(2) + "]")),
                 explanation::toString);
-        assertFalse(explanation.toString().contains("heartbeat"), explanation::toString);
+        assertFalse((explanation.why() + marked(explanation)).contains("heartbeat"), explanation::toString);
     }
 
     @Test
@@ -213,6 +213,10 @@ class PythonNodesTest {
                 .filter(filter)
                 .mapToLong(each -> each.operation().action() instanceof CounterAction.Add(long amount) ? amount : 0)
                 .sum();
+    }
+
+    private static List<Line> marked(Explanation explanation) {
+        return explanation.events().stream().filter(Line::isMarked).toList();
     }
 
     private static Explanation explanation(Failure failure) {
