@@ -8,21 +8,23 @@ import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import node.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import workshop.AssignmentPreview;
-import workshop.GradeSheet;
 import workshop.ProgressTable;
 import workshop.Recovery;
 import workshop.Verifier;
 import workshop.Workspace;
 import workshop.WorkspaceReport;
 import workshop.exercise.Catalog;
+import workshop.grading.Grade;
+import workshop.grading.GradeFiles;
+import workshop.grading.GradeSheet;
 import workshop.grading.Grading;
 
 /** Shows how far one learner, or a whole class, has come. */
@@ -138,28 +140,26 @@ final class ProgressCommand extends Verb {
         return hasError ? ExitCodes.NO_INPUT : ExitCodes.PASS;
     }
 
-    /** The sheet is saved after each learner, so an interruption keeps the finished rows. */
     private List<WorkspaceReport> grade(List<Path> chosen, Catalog catalog) {
         var sheet = new Output("--csv", csv);
-        var reports = new ArrayList<WorkspaceReport>();
-        Output.Content grades =
-                stream -> Output.text(GradeSheet.of(reports, catalog.ids())).writeTo(stream);
-        Optional<Path> feedback = feedbackFolder();
-        new Grading(catalog, seed(), feedback, line -> err().println(Excerpt.line(line))).grade(chosen, report -> {
-            reports.add(report);
-            sheet.writeSoFar(grades);
-        });
-        sheet.write(grades);
-        feedback.ifPresent(folder -> err().println(Excerpt.line("Each learner's feedback is in " + folder)));
-        return reports;
+        Consumer<String> log = line -> err().println(Excerpt.escaped(line));
+        List<Grade> grades;
+        if (csv == null || isStream(csv)) {
+            grades = new Grading(catalog, seed(), Optional.empty(), log).grade(chosen, _ -> {});
+            sheet.write(Output.text(GradeSheet.of(grades, catalog.ids())));
+        } else {
+            try (var files = new GradeFiles(csv, catalog, log)) {
+                var grading = new Grading(catalog, seed(), Optional.of(files.feedbackFolder()), log);
+                grades = grading.grade(chosen, files::saveSoFar);
+                files.finish(grades, text -> sheet.write(Output.text(text)));
+            }
+        }
+        return grades.stream().map(Grade::report).toList();
     }
 
-    /** Returns {@code grades-feedback} for {@code grades.csv}, and nothing for a stream such as {@code /dev/stdout}. */
-    private Optional<Path> feedbackFolder() {
-        return Optional.ofNullable(csv)
-                .filter(file -> !file.toAbsolutePath().toString().matches("/(dev/(std|fd/|null)|proc/).*"))
-                .map(file -> file.resolveSibling(
-                        String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "") + "-feedback"));
+    /** Nothing can be written beside a stream such as {@code /dev/stdout}. */
+    private static boolean isStream(Path file) {
+        return file.toAbsolutePath().toString().matches("/(dev/(std|fd/|null)|proc/).*");
     }
 
     private long seed() {

@@ -55,7 +55,8 @@ public final class PublishedFiles {
         return names;
     }
 
-    private static Optional<String> code(Path file) {
+    /** Returns a file's code without its comments, its layout and the name of its class. */
+    public static Optional<String> code(Path file) {
         try {
             return Optional.of(new JavaText(TextFiles.read(file)).canonical());
         } catch (IOException e) {

@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import testing.FullRun;
 import workshop.exercise.Exercise;
 import workshop.judge.EchoNodes;
@@ -36,24 +34,6 @@ class GradingTest {
 
     @TempDir
     private Path temp;
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        =1+1       | "'=1+1"
-        007        | "'007"
-        @ada       | "'@ada"
-        June-2     | "'June-2"
-        true       | "'true"
-        ../Zoë     | "../Zoë"
-        Ng, "Jo"n  | "Ng, ""Jo""n"
-        """)
-    void namesStayTextInASpreadsheet(String name, String cell) {
-        var report = new WorkspaceReport(name, Optional.of("gone"), Optional.empty(), Optional.empty(), List.of());
-
-        assertEquals(
-                cell + ",,,\"gone\",1," + cell.replace("../", ""),
-                GradeSheet.of(List.of(report), List.of()).lines().toList().getLast());
-    }
 
     @Test
     void marksACopyWhateverItsCommentsLayoutAndNameButNotOtherCode() throws IOException {

@@ -1,8 +1,10 @@
 package workshop.grading;
 
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -32,6 +35,7 @@ final class Archives implements Closeable {
     private final Path scratch;
     private final List<ZipFile> opened = new ArrayList<>();
     private final List<Path> extracted = new ArrayList<>();
+    private final List<String> damage = new ArrayList<>();
     private long entries;
     private long bytes;
 
@@ -39,7 +43,7 @@ final class Archives implements Closeable {
         this.scratch = scratch;
     }
 
-    /** Lists the files in a zip, without those of zips inside it. */
+    /** Lists the files and folders in a zip, without those of zips inside it. */
     List<Entry> list(Path file) throws IOException {
         ZipFile zip = open(file);
         opened.add(zip);
@@ -49,11 +53,20 @@ final class Archives implements Closeable {
         var files = new ArrayList<Entry>();
         for (ZipEntry entry : zip.stream().toList()) {
             String path = entry.getName().replace('\\', '/').replaceFirst("^\\./", "");
-            if (!path.endsWith("/") && !path.isEmpty() && !CLUTTER.matcher(path).find()) {
-                files.add(new Entry(path, entry.getSize(), Optional.empty(), () -> verified(zip, entry)));
-            }
+            files.add(new Entry(withoutClutter(path), entry.getSize(), Optional.empty(), () -> verified(zip, entry)));
         }
         return files;
+    }
+
+    /** Reduces the path of clutter to its folder, which may be all that a learner has handed in. */
+    static String withoutClutter(String path) {
+        Matcher clutter = CLUTTER.matcher(path);
+        return clutter.find() ? path.substring(0, clutter.end(1)) : path;
+    }
+
+    /** Says which zips {@link #expand} has left out, and why. */
+    List<String> damage() {
+        return List.copyOf(damage);
     }
 
     /** Windows writes names in its old code page. */
@@ -84,20 +97,17 @@ final class Archives implements Closeable {
 
     /** Returns one learner's files, with each zip replaced by a folder of that name. The limits cover all of them. */
     List<Entry> expand(List<Entry> files) throws IOException {
-        return expand(files, "", 0);
+        return expand(admitted(files), "", 0);
     }
 
     private List<Entry> expand(List<Entry> files, String folder, int nesting) throws IOException {
-        for (Entry file : files) {
-            admit(file);
-        }
         var expanded = new ArrayList<Entry>();
         for (Entry file : files) {
             Entry placed = file.at(folder + file.path());
             if (!file.hasExtension(".zip")) {
                 expanded.add(placed);
             } else if (nesting < MAX_NESTING) {
-                expanded.addAll(expand(listNested(placed), placed.path() + "/", nesting + 1));
+                expanded.addAll(expand(intactFiles(placed), placed.path() + "/", nesting + 1));
             } else {
                 throw new ZipException("it has zip files more than " + MAX_NESTING + " deep");
             }
@@ -105,17 +115,43 @@ final class Archives implements Closeable {
         return expanded;
     }
 
-    private void admit(Entry file) throws ZipException {
+    private List<Entry> admitted(List<Entry> listed) throws IOException {
+        List<Entry> files = listed.stream().filter(Entry::isFile).toList();
+        for (Entry file : files) {
+            admit(file);
+        }
+        return files;
+    }
+
+    /** Returns no files for a damaged zip. An exceeded limit is no damage: it refuses the whole submission. */
+    private List<Entry> intactFiles(Entry zip) throws IOException {
+        try {
+            List<Entry> files = admitted(listNested(zip));
+            for (Entry file : files) {
+                if (file.hasExtension(".java")) {
+                    try (InputStream in = file.content().open()) {
+                        in.transferTo(OutputStream.nullOutputStream());
+                    }
+                }
+            }
+            return files;
+        } catch (ZipException | EOFException e) {
+            damage.add(zip.path() + " cannot be unpacked (" + e.getMessage() + ")");
+            return List.of();
+        }
+    }
+
+    private void admit(Entry file) throws IOException {
         if (ESCAPES.matcher(file.path()).find()) {
-            throw new ZipException("the path " + file.path() + " leaves its folder");
+            throw new IOException("the path " + file.path() + " leaves its folder");
         }
         entries++;
         bytes += Math.clamp(file.size(), 0, MAX_BYTES + 1);
         if (entries > MAX_ENTRIES) {
-            throw new ZipException("it has more than 10,000 files");
+            throw new IOException("it has more than 10,000 files");
         }
         if (bytes > MAX_BYTES) {
-            throw new ZipException("it unpacks to more than 100 MB");
+            throw new IOException("it unpacks to more than 100 MB");
         }
     }
 
@@ -128,8 +164,6 @@ final class Archives implements Closeable {
             extracted.add(copy);
             Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
             return list(copy);
-        } catch (ZipException e) {
-            throw new ZipException(zip.path() + " cannot be unpacked (" + e.getMessage() + ")");
         }
     }
 

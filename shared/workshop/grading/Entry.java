@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * A file that was handed in, in a folder or in an archive. It is read only on demand.
  *
- * @param path relative, with slashes
+ * @param path relative, with slashes. One that ends in a slash only shows that a folder exists.
  * @param size the bytes that an archive declares for it; 0 for a file in a folder
  * @param onDisk empty if it is in an archive
  */
@@ -20,6 +20,10 @@ record Entry(String path, long size, Optional<Path> onDisk, Content content) {
 
     Entry at(String otherPath) {
         return new Entry(otherPath, size, onDisk, content);
+    }
+
+    boolean isFile() {
+        return !name().isEmpty();
     }
 
     String name() {

@@ -2,16 +2,12 @@ package workshop.grading;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import bench.source.NodeFiles;
-import bench.source.NodeSource;
-import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import workshop.PlatformName;
-import workshop.TextFiles;
 
 /** Where one learner's feedback goes: their page, and the files that replay commands need. */
 record FeedbackFolder(Path path) {
@@ -39,27 +35,5 @@ record FeedbackFolder(Path path) {
         }
         taken.add(name.toLowerCase(Locale.ROOT));
         return name;
-    }
-
-    void write(FeedbackPage page) {
-        TextFiles.update(path.resolve("feedback.html"), page.html().getBytes(UTF_8));
-    }
-
-    /** Keeps a node of the working copy with its helpers, and returns where its file now is. */
-    Path keep(Path copy, Path file) {
-        try {
-            NodeSource node = NodeSource.read(copy.resolve(file));
-            keep(copy, node);
-            NodeFiles.inSubmission(node, copy).all().forEach(each -> keep(copy, each));
-        } catch (SourceProblem _) {
-            // The row's failure says which file cannot be read.
-        }
-        return path.resolve(file);
-    }
-
-    private void keep(Path copy, NodeSource file) {
-        TextFiles.update(
-                path.resolve(copy.relativize(file.file().normalize())),
-                file.text().getBytes(UTF_8));
     }
 }

@@ -6,8 +6,10 @@ import java.util.stream.Collectors;
 import workshop.WorkspaceReport;
 import workshop.WorkspaceReport.Row;
 
-/** The HTML page that one learner gets back. It leaves out {@code same_as}, which can name the instructor's solution. */
+/** The page that one learner gets back. It leaves out {@code same_as}, which can name the instructor's solution. */
 final class FeedbackPage {
+    static final String FILE = "feedback.html";
+
     private static final String HEAD = """
         <!DOCTYPE html>
         <html lang="en">
@@ -23,6 +25,7 @@ final class FeedbackPage {
         """;
 
     private final StringBuilder html = new StringBuilder(HEAD);
+    private final StringBuilder plainText = new StringBuilder();
 
     /** @param notes about the submission as a whole */
     FeedbackPage(WorkspaceReport report, List<String> notes) {
@@ -55,13 +58,14 @@ final class FeedbackPage {
         return html.toString();
     }
 
+    String plainText() {
+        return plainText.toString();
+    }
+
     private void add(String tag, String text) {
-        String escaped = text.lines()
-                .map(Excerpt::escaped)
-                .collect(Collectors.joining("\n"))
-                .replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;");
+        String printable = text.lines().map(Excerpt::escaped).collect(Collectors.joining("\n"));
+        plainText.append(printable).append("\n\n");
+        String escaped = printable.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         html.append("<%s>%s</%s>\n".formatted(tag, escaped, tag));
     }
 }

@@ -1,5 +1,6 @@
 package workshop.grading;
 
+import bench.process.Children;
 import bench.source.NodeFiles;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -14,15 +15,19 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import workshop.ExerciseSource;
 import workshop.PublishedFiles;
 import workshop.Status;
@@ -32,11 +37,14 @@ import workshop.WorkspaceReport.Row;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 import workshop.grading.Downloads.HandIn;
+import workshop.grading.LearnerGrader.Worker;
 
 /** Grades a class. All files are copied before any code runs, so a row depends only on its own submission. */
 public final class Grading {
     /** Each worker may take 2 GB, and runs its seeds on several threads. */
     private static final int MAX_WORKERS = 4;
+
+    private static final int PROBE_BYTES = 64 << 10;
 
     private final Catalog catalog;
     private final long firstSeed;
@@ -44,12 +52,23 @@ public final class Grading {
     private final Consumer<String> log;
     private final PublishedFiles published;
     private final Map<Path, String> given;
+    private final Function<Path, Worker> startWorker;
 
     /**
      * @param feedback the folder for the learners' pages, if they are wanted
      * @param log hears which file is being judged, from any thread
      */
     public Grading(Catalog catalog, long firstSeed, Optional<Path> feedback, Consumer<String> log) {
+        this(catalog, firstSeed, feedback, log, Worker::start);
+    }
+
+    Grading(
+            Catalog catalog,
+            long firstSeed,
+            Optional<Path> feedback,
+            Consumer<String> log,
+            Function<Path, Worker> startWorker) {
+        this.startWorker = startWorker;
         this.catalog = catalog;
         this.firstSeed = firstSeed;
         this.feedback = feedback;
@@ -58,14 +77,19 @@ public final class Grading {
         this.given = ExerciseSource.given(catalog);
     }
 
-    /** @param finished receives each learner's report, in order and on the caller's thread */
-    public void grade(List<Path> paths, Consumer<WorkspaceReport> finished) {
+    /** @param soFar receives a grade for every learner, at the start and after each learner, on the caller's thread */
+    public List<Grade> grade(List<Path> paths, Consumer<List<Grade>> soFar) {
         try {
             Path scratch = Files.createTempDirectory("grading").toRealPath();
             var cleanup = new Thread(() -> delete(scratch));
             Runtime.getRuntime().addShutdownHook(cleanup);
             try {
-                run(prepare(paths, scratch), finished);
+                List<Learner> learners = prepare(paths, scratch);
+                Runnable save = () -> soFar.accept(grades(learners));
+                save.run();
+                int workers = Math.min(MAX_WORKERS, Runtime.getRuntime().availableProcessors());
+                judgeWaiting(learners, workers, save);
+                return grades(learners);
             } finally {
                 delete(scratch);
             }
@@ -82,36 +106,61 @@ public final class Grading {
         }
     }
 
-    private static void run(List<Supplier<WorkspaceReport>> jobs, Consumer<WorkspaceReport> finished) {
-        ExecutorService pool = Executors.newFixedThreadPool(
-                Math.min(MAX_WORKERS, Runtime.getRuntime().availableProcessors()),
-                Thread.ofPlatform().daemon().factory());
+    /** A full disk must end the grading, or it would count against every learner from then on. */
+    private static void requireRoom(Path scratch) {
         try {
-            List<CompletableFuture<WorkspaceReport>> reports = jobs.stream()
-                    .map(job -> CompletableFuture.supplyAsync(job, pool))
-                    .toList();
-            reports.forEach(report -> finished.accept(report.join()));
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            Files.delete(Files.write(Files.createTempFile(scratch, "probe", ""), new byte[PROBE_BYTES]));
+        } catch (IOException e) {
+            throw new UserError(
+                    "cannot write in " + scratch.getParent() + ": " + UserError.reason(e)
+                            + ". Make room there, and grade again.",
+                    ExitCodes.IO_ERROR);
+        }
+    }
+
+    private static List<Grade> grades(List<Learner> learners) {
+        return learners.stream().map(learner -> learner.grade).toList();
+    }
+
+    private static void judgeWaiting(List<Learner> learners, int workers, Runnable afterEach) {
+        List<Learner> waiting = learners.stream().filter(Learner::isWaiting).toList();
+        ExecutorService pool = Executors.newFixedThreadPool(
+                workers, Thread.ofPlatform().daemon().factory());
+        try {
+            var finished = new ExecutorCompletionService<Learner>(pool);
+            waiting.forEach(learner -> finished.submit(learner::judge, learner));
+            for (int count = 0; count < waiting.size(); count++) {
+                finished.take().get();
+                afterEach.run();
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new CompletionException(e.getCause());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("the grading was interrupted");
         } finally {
             pool.shutdownNow();
         }
     }
 
-    private List<Supplier<WorkspaceReport>> prepare(List<Path> paths, Path scratch) throws IOException {
+    private List<Learner> prepare(List<Path> paths, Path scratch) throws IOException {
         try (var downloads = new Archives(scratch)) {
             List<HandIn> handIns = Downloads.split(paths, downloads);
             if (handIns.isEmpty()) {
                 throw UserError.ofInput("these paths hold no submission. Name the download, or the learners' folders.");
             }
             Optional<List<FeedbackFolder>> folders = feedback.map(parent -> FeedbackFolder.allIn(parent, handIns));
-            var jobs = new ArrayList<Supplier<WorkspaceReport>>();
+            var learners = new ArrayList<Learner>();
             for (HandIn handIn : handIns) {
-                int index = jobs.size();
+                int index = learners.size();
                 String position = "[" + (index + 1) + "/" + handIns.size() + "]";
-                jobs.add(new Learner(handIn, position, folders.map(all -> all.get(index))).prepare(scratch));
+                learners.add(new Learner(handIn, position, folders.map(all -> all.get(index))));
+                try (var archives = new Archives(scratch)) {
+                    learners.getLast().takeCopy(Files.createTempDirectory(scratch, "learner"), archives);
+                    requireRoom(scratch);
+                }
             }
-            return jobs;
+            return learners;
         }
     }
 
@@ -120,31 +169,40 @@ public final class Grading {
         private final HandIn handIn;
         private final String position;
         private final Optional<FeedbackFolder> folder;
+        private final Map<Path, String> files = new HashMap<>();
+        private Optional<WorkingCopy> toJudge = Optional.empty();
+        private volatile Grade grade;
 
         Learner(HandIn handIn, String position, Optional<FeedbackFolder> folder) {
             this.handIn = handIn;
             this.position = position;
             this.folder = folder;
+            this.grade = withoutFeedback(refused("Not graded: the grading did not reach this row. Run it again."));
         }
 
-        /** Takes the copy now, and returns the rest of the work. */
-        Supplier<WorkspaceReport> prepare(Path scratch) {
+        boolean isWaiting() {
+            return toJudge.isPresent();
+        }
+
+        /** A submission with nothing to judge gets its grade at once. */
+        void takeCopy(Path place, Archives archives) {
             if (handIn.problem().isPresent()) {
-                return () -> ungraded(handIn.problem().get());
+                grade = ungraded(handIn.problem().get());
+                return;
             }
-            try (var archives = new Archives(scratch)) {
-                var copy = new WorkingCopy(
-                        Files.createTempDirectory(scratch, "learner"), archives.expand(handIn.files()), catalog);
+            try {
+                var copy = new WorkingCopy(place, handIn.files(), archives, catalog, given);
                 if (copy.isEmpty()) {
-                    WorkspaceReport report = ofProgram().orElseGet(() -> ungraded(String.join(" ", copy.notes())));
-                    return () -> report;
+                    grade = ofProgram()
+                            .map(this::withoutFeedback)
+                            .orElseGet(() -> ungraded(String.join(" ", copy.notes())));
+                } else {
+                    toJudge = Optional.of(copy);
                 }
-                copy.addGiven(given);
-                return () -> grade(copy);
             } catch (IOException e) {
-                return () -> ungraded(WorkingCopy.refusal(UserError.reason(e)));
+                grade = ungraded(WorkingCopy.refusal(UserError.reason(e)));
             } catch (InvalidPathException e) {
-                return () -> ungraded(WorkingCopy.refusal("this system cannot store the name " + e.getInput()));
+                grade = ungraded(WorkingCopy.refusal("this system cannot store the name " + e.getInput()));
             }
         }
 
@@ -162,34 +220,52 @@ public final class Grading {
             return Optional.of(WorkspaceReport.unverified(project, catalog));
         }
 
-        private WorkspaceReport ungraded(String problem) {
-            var report = new WorkspaceReport(
+        private WorkspaceReport refused(String problem) {
+            return new WorkspaceReport(
                     handIn.folder(),
                     handIn.name(),
                     Optional.of(problem),
                     Optional.empty(),
                     Optional.empty(),
                     List.of());
-            folder.ifPresent(own -> own.write(new FeedbackPage(report, List.of(problem))));
-            return report;
         }
 
-        private WorkspaceReport grade(WorkingCopy copy) {
-            try (var grader = new LearnerGrader(copy.folder(), firstSeed, folder.isPresent())) {
+        private Grade ungraded(String problem) {
+            WorkspaceReport report = refused(problem);
+            return withFeedback(report, Map.of(), new FeedbackPage(report, List.of(problem)));
+        }
+
+        private Grade withoutFeedback(WorkspaceReport report) {
+            var page = new FeedbackPage(report, report.warning().stream().toList());
+            return new Grade(report, handIn.platformNames(), Map.of(), page, Map.of());
+        }
+
+        private Grade withFeedback(WorkspaceReport report, Map<String, String> code, FeedbackPage page) {
+            folder.ifPresent(own -> files.put(own.path().resolve(FeedbackPage.FILE), page.html()));
+            return new Grade(report, handIn.platformNames(), code, page, Map.copyOf(files));
+        }
+
+        void judge() {
+            WorkingCopy copy = toJudge.orElseThrow();
+            try (var grader =
+                    new LearnerGrader(copy.folder(), firstSeed, folder.isPresent(), startWorker.apply(copy.folder()))) {
                 Verifier announcing = (exercise, source) -> {
                     log.accept(position + " judging " + pathOf(copy.answer(exercise)));
                     return grader.judge(exercise, source);
                 };
                 WorkspaceReport ofCopy = WorkspaceReport.of(
                         copy.folder(), catalog, Optional.of(new WorkspaceReport.Grader(announcing, published)));
-                if (ofCopy.error().isPresent()) {
-                    return ungraded(grader.portable(ofCopy.error().get()));
-                }
-                return report(ofCopy, copy, grader);
+                Children.requireToLive(); // Ctrl-C kills the judge's process, which is not the learner's fault.
+                requireRoom(copy.folder().getParent());
+                grade = ofCopy.error()
+                        .map(grader::portable)
+                        .map(this::ungraded)
+                        .orElseGet(() -> graded(ofCopy, copy, grader));
+                toJudge = Optional.empty();
             }
         }
 
-        private WorkspaceReport report(WorkspaceReport ofCopy, WorkingCopy copy, LearnerGrader grader) {
+        private Grade graded(WorkspaceReport ofCopy, WorkingCopy copy, LearnerGrader grader) {
             var notes = new ArrayList<>(copy.notes());
             List<Row> rows = ofCopy.exercises().stream()
                     .map(row -> row(row, copy, grader))
@@ -209,8 +285,20 @@ public final class Grading {
                         ofCopy.exercises().get(rows.indexOf(row)).replay().orElse("");
                 page.addExercise(row, grader.failure(row.id()), replayOf(replay, "./jbang", file.toString()));
             }
-            folder.ifPresent(own -> own.write(page));
-            return report;
+            return withFeedback(report, ownCode(rows, copy), page);
+        }
+
+        private Map<String, String> ownCode(List<Row> rows, WorkingCopy copy) {
+            var code = new HashMap<String, String>();
+            for (Row row : rows) {
+                String text = copy.sources(catalog.find(row.id()).orElseThrow()).stream()
+                        .flatMap(source -> PublishedFiles.code(source.file()).stream())
+                        .collect(Collectors.joining("\n"));
+                if (row.status() != Status.NOT_STARTED && row.sameAs().isEmpty() && !text.isBlank()) {
+                    code.put(row.id(), text);
+                }
+            }
+            return code;
         }
 
         private Row row(Row row, WorkingCopy copy, LearnerGrader grader) {
@@ -227,9 +315,16 @@ public final class Grading {
             Path file = WorkingCopy.fileOf(exercise);
             return answer.onDisk()
                     .filter(original -> original.endsWith(file) && isComplete(original))
-                    .or(() -> folder.map(own -> own.keep(copy.folder(), file)))
+                    .or(() -> folder.map(own -> keep(copy, exercise, own.path())))
                     .map(Path::toString)
                     .orElse(pathOf(answer));
+        }
+
+        private Path keep(WorkingCopy copy, Exercise exercise, Path place) {
+            for (NodeSource source : copy.sources(exercise)) {
+                files.put(place.resolve(copy.folder().relativize(source.file().normalize())), source.text());
+            }
+            return place.resolve(WorkingCopy.fileOf(exercise));
         }
 
         private String pathOf(Entry answer) {

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import workshop.Verifier;
 import workshop.exercise.Exercise;
 import workshop.judge.Judgement;
@@ -25,15 +26,27 @@ final class LearnerGrader implements Verifier, AutoCloseable {
     private final Path folder;
     private final long firstSeed;
     private final boolean explains;
-    private final WarmJudge judge;
+    private final Worker worker;
     private final Map<String, List<String>> failures = new HashMap<>();
     private final Set<String> missingOnlyLimits = new HashSet<>();
 
-    LearnerGrader(Path folder, long firstSeed, boolean explains) {
+    /**
+     * Where one learner's code runs.
+     *
+     * @param judge takes a submission, and whether to explain a failure
+     */
+    record Worker(BiFunction<Submission, Boolean, WarmJudge.Result> judge, Runnable stop) {
+        static Worker start(Path folder) {
+            var jvm = new WarmJudge(folder);
+            return new Worker(jvm::judge, jvm::close);
+        }
+    }
+
+    LearnerGrader(Path folder, long firstSeed, boolean explains, Worker worker) {
         this.folder = folder;
         this.firstSeed = firstSeed;
         this.explains = explains;
-        this.judge = new WarmJudge(folder);
+        this.worker = worker;
     }
 
     @Override
@@ -57,14 +70,14 @@ final class LearnerGrader implements Verifier, AutoCloseable {
         var relative = new NodeSource(WorkingCopy.fileOf(exercise), source.text());
         Submission submission =
                 Submission.of(exercise, relative).with(Mode.VERIFICATION).fromSeed(firstSeed);
-        WarmJudge.Result result = judge.judge(submission, explains);
+        WarmJudge.Result result = worker.judge().apply(submission, explains);
         boolean missesLimit = result.judgement() instanceof Judgement.Failed failed
                 && failed.anomaly().equals(Obstacles.MISSED_LIMIT);
         if (!missesLimit || exercise.pointsIfCorrect() == 0) {
             return result;
         }
         // The check stopped at the missed limit, so the remaining runs have yet to show that the node is correct.
-        WarmJudge.Result unlimited = judge.judge(submission.withoutLimits(), explains);
+        WarmJudge.Result unlimited = worker.judge().apply(submission.withoutLimits(), explains);
         if (!(unlimited.judgement() instanceof Judgement.Passed)) {
             return unlimited;
         }
@@ -100,7 +113,7 @@ final class LearnerGrader implements Verifier, AutoCloseable {
                 var lines = new ArrayList<>(List.of("Failed run: " + failed.run()));
                 failed.problems().forEach(problem -> lines.add(problem.anomaly() + ": " + problem.example()));
                 lines.add("");
-                if (!result.explanation().isEmpty()) {
+                if (!result.explanation().isEmpty() && !failed.anomaly().equals(Obstacles.MISSED_LIMIT)) {
                     lines.add("The trace may be of a smaller run, whose values, clients and times differ.");
                 }
                 lines.addAll(result.explanation());
@@ -113,6 +126,6 @@ final class LearnerGrader implements Verifier, AutoCloseable {
 
     @Override
     public void close() {
-        judge.close();
+        worker.stop().run();
     }
 }

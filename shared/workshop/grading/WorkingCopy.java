@@ -2,6 +2,9 @@ package workshop.grading;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.source.NodeFiles;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -43,11 +46,13 @@ final class WorkingCopy {
     private final Map<String, Entry> answers = new HashMap<>();
     private final Set<Entry> recognised = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
+    private final boolean mayHaveLostAllWork;
 
-    /** @param files with their archives expanded */
-    WorkingCopy(Path folder, List<Entry> files, Catalog catalog) throws IOException {
+    /** @param given the course's given code, which is supplied where the learner left it out */
+    WorkingCopy(Path folder, List<Entry> handedIn, Archives archives, Catalog catalog, Map<Path, String> given)
+            throws IOException {
         this.folder = folder;
-        this.files = files;
+        this.files = archives.expand(handedIn);
         for (Exercise exercise : catalog.exercises()) {
             chooseAnswer(exercise);
         }
@@ -60,7 +65,20 @@ final class WorkingCopy {
             copySurroundings(workspace().get() + "src/");
             Files.createDirectories(folder.resolve(Workspace.STATE_FOLDER));
         }
-        noteUnused(catalog);
+        for (Map.Entry<Path, String> part : given.entrySet()) {
+            write(part.getKey(), part.getValue().getBytes(UTF_8));
+        }
+        archives.damage().forEach(damage -> notes.add(damage + "."));
+        mayHaveLostAllWork =
+                !archives.damage().isEmpty() && catalog.exercises().stream().allMatch(this::isUnanswered);
+        if (mayHaveLostAllWork) {
+            notes.add(refusal("it has no other answer"));
+        } else if (answers.isEmpty()) {
+            notes.add("No file is named like an exercise, such as "
+                    + fileOf(catalog.exercises().getFirst()).getFileName() + ". "
+                    + (files.isEmpty() ? "The submission is empty." : "The submission has " + firstNames(files) + "."));
+        }
+        noteUngraded(catalog);
     }
 
     static String refusal(String reason) {
@@ -77,7 +95,7 @@ final class WorkingCopy {
 
     /** A workspace without an answer is not empty: it gets a row of exercises that were not started. */
     boolean isEmpty() {
-        return answers.isEmpty() && workspace().isEmpty();
+        return mayHaveLostAllWork || (answers.isEmpty() && workspace().isEmpty());
     }
 
     private Optional<String> workspace() {
@@ -97,10 +115,14 @@ final class WorkingCopy {
         return List.copyOf(notes);
     }
 
-    /** Supplies the course's given code where the learner left it out. */
-    void addGiven(Map<Path, String> given) throws IOException {
-        for (Map.Entry<Path, String> part : given.entrySet()) {
-            write(part.getKey(), part.getValue().getBytes(UTF_8));
+    /** Returns an exercise's file and those that it builds on. The judge reports any that cannot be read. */
+    List<NodeSource> sources(Exercise exercise) {
+        List<NodeSource> readable = List.of();
+        try {
+            readable = List.of(NodeSource.read(folder.resolve(fileOf(exercise))));
+            return NodeFiles.inSubmission(readable.getFirst(), folder).all();
+        } catch (SourceProblem _) {
+            return readable;
         }
     }
 
@@ -121,8 +143,7 @@ final class WorkingCopy {
         var texts = new HashSet<>(Set.of(ExerciseSource.starter(exercise).strip()));
         var edited = new ArrayList<Entry>();
         for (Entry candidate : candidates) {
-            boolean isNew = texts.add(
-                    TextFiles.normalized(new String(read(candidate), UTF_8)).strip());
+            boolean isNew = texts.add(text(candidate));
             if (isNew) {
                 edited.add(candidate);
             }
@@ -181,23 +202,33 @@ final class WorkingCopy {
         return file.onDisk().map(Files::isRegularFile).orElse(true);
     }
 
-    /** Makes sure that no zero goes without a reason. */
-    private void noteUnused(Catalog catalog) {
-        if (answers.isEmpty()) {
-            notes.add("No file is named like an exercise, such as "
-                    + fileOf(catalog.exercises().getFirst()).getFileName() + ". "
-                    + (files.isEmpty() ? "The submission is empty." : "The submission has " + names(files) + "."));
-            return;
-        }
-        boolean lacksAnswer = catalog.exercises().stream().anyMatch(this::isUnanswered);
-        List<Entry> unused = files.stream()
-                .filter(file -> file.hasExtension(".java")
+    /** Names every edited Java file that is neither an answer nor a part of one. */
+    private void noteUngraded(Catalog catalog) {
+        Set<String> graded = catalog.exercises().stream()
+                .flatMap(exercise -> sources(exercise).stream())
+                .map(source -> TextFiles.normalized(source.text()).strip())
+                .collect(Collectors.toSet());
+        List<Entry> ungraded = files.stream()
+                .filter(file -> file.hasExtension(".java") || file.hasExtension(".java.txt"))
+                .filter(file -> !recognised.contains(file)
                         && !NO_ANSWERS.matcher(file.path()).find())
-                .filter(file -> !file.name().endsWith("Test.java"))
-                .filter(file -> catalog.all().stream().noneMatch(exercise -> couldAnswer(file, exercise)))
+                .filter(file -> isOtherWork(file, graded, catalog))
                 .toList();
-        if (lacksAnswer && !unused.isEmpty()) {
-            notes.add("Not named like an exercise, and so not graded as an answer: " + names(unused) + ".");
+        if (!ungraded.isEmpty()) {
+            notes.add("Not graded, because no assigned exercise has that name: " + names(ungraded) + ".");
+        }
+    }
+
+    private static boolean isOtherWork(Entry file, Set<String> graded, Catalog catalog) {
+        try {
+            String text = text(file);
+            boolean isStarter = catalog.all().stream()
+                    .filter(exercise -> couldAnswer(file, exercise))
+                    .anyMatch(
+                            exercise -> ExerciseSource.starter(exercise).strip().equals(text));
+            return !isStarter && !graded.contains(text) && !text.contains("org.junit.");
+        } catch (IOException _) {
+            return isUsable(file);
         }
     }
 
@@ -211,10 +242,18 @@ final class WorkingCopy {
     }
 
     private static String names(List<Entry> entries) {
-        String shown = entries.stream().limit(MAX_NAMES_SHOWN).map(Entry::path).collect(Collectors.joining(", "));
+        return entries.stream().map(Entry::path).collect(Collectors.joining(", "));
+    }
+
+    private static String firstNames(List<Entry> entries) {
+        String shown = names(entries.stream().limit(MAX_NAMES_SHOWN).toList());
         return entries.size() > MAX_NAMES_SHOWN
                 ? shown + " and " + (entries.size() - MAX_NAMES_SHOWN) + " more"
                 : shown;
+    }
+
+    private static String text(Entry file) throws IOException {
+        return TextFiles.normalized(new String(read(file), UTF_8)).strip();
     }
 
     private static byte[] read(Entry file) throws IOException {

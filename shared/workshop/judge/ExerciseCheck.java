@@ -14,6 +14,7 @@ import bench.check.Subject;
 import bench.check.Target;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
+import bench.explain.Obstacles;
 import bench.explain.graph.EventGraph;
 import bench.launch.Executable;
 import bench.regression.TestFile;
@@ -193,6 +194,10 @@ public final class ExerciseCheck {
 
     /** Shrinks and explains the failure. Call this only after one. */
     public JudgeEvent.Explained explain() {
+        Outcome failed = failure().orElseThrow().outcome();
+        if (failed.failsFor(Obstacles.MISSED_LIMIT)) {
+            return new JudgeEvent.Explained(MessageTable.of(failed.stats()), Optional.empty());
+        }
         try {
             result = Optional.of(Explanations.of(result.orElseThrow(), Monitor.silent()));
         } catch (SourceProblem e) {

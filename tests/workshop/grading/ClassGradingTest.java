@@ -59,7 +59,7 @@ class ClassGradingTest {
         byte[] prints = EchoNodes.doing("System.out.println(1);").getBytes(UTF_8);
         Map<String, byte[]> files = Map.of(
                 "Ada, A_1_assignsubmission_file/w.zip",
-                IntakeTest.zip(Map.of("w/src/" + FILE, slow)),
+                Upload.zip(Map.of("w/src/" + FILE, slow)),
                 "Bo_2_assignsubmission_file/" + FILE,
                 wrong,
                 "Cy_3_assignsubmission_file/w.zip",
@@ -71,8 +71,8 @@ class ClassGradingTest {
                 "Ed_5_assignsubmission_file/Helper.java",
                 "class Helper { static void run() {} }".getBytes(UTF_8));
 
-        List<String> rows = grade(
-                Files.write(temp.resolve("moodle.zip"), IntakeTest.zip(files)).toString());
+        List<String> rows =
+                grade(Files.write(temp.resolve("moodle.zip"), Upload.zip(files)).toString());
 
         assertContains(rows.get(0), "file\",2,3,", "missed limit", ",1,\"Ada, A\",2");
         Path replayed = temp.resolve("grades-feedback/Bo_2/src/" + FILE);
@@ -81,6 +81,7 @@ class ClassGradingTest {
         assertContains(rows.get(3), "System.out");
         assertContains(rows.get(4), "//SOURCES Helper.java");
         assertEquals(new String(wrong, UTF_8), Files.readString(replayed));
+        assertContains(Files.readString(temp.resolve("grades-feedback/Ada-A_1/feedback.html")), "Messages by type");
         String page = Files.readString(temp.resolve("grades-feedback/Bo_2/feedback.html"));
         assertContains(page, "0 of 3", "&lt;b&gt;wrong", "Why", "./jbang check src/" + FILE + " --strict");
         assertFalse(page.contains("Ada") || page.contains("<b>") || page.contains(temp.toString()), page);

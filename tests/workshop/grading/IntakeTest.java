@@ -2,18 +2,18 @@ package workshop.grading;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
+import static workshop.grading.Upload.zip;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +42,11 @@ class IntakeTest {
         class/ada/Stage1.java                           | class/bo/src/Stage1.java                | ada,bo
         ex1/Stage1.java                                 | ex3a/Stage3a.java                       | download
         hw1_2027_01_eli.zip                             | hw1_2027_01_flo.zip | hw1_2027_01_eli,hw1_2027_01_flo
+        hw_10_12_eli.zip                                | hw_10_12_flo.zip        | hw_10_12_eli,hw_10_12_flo
+        team_1_101_5001_Stage1.java                     | team_2_102_5002_Stage1.java             | team_1,team_2
+        a_2026_101_5001_Stage1.java                     | b_2026_102_5002_Stage1.java             | a_2026,b_2026
+        ada_101_5001_7700123_hw.zip                     | bo_102_5002_7700456_hw.zip              | ada,bo
+        hw-submissions/hw-ada/.git/HEAD                 | hw-submissions/hw-bo/                   | ada,bo
         workshop/src/Stage1.java                        | __MACOSX/workshop/src/._Stage1.java     | download
         """)
     void splitsADownloadIntoLearners(String first, String second, String names) throws IOException {
@@ -99,14 +104,14 @@ class IntakeTest {
 
     @Test
     void namesBothOfTwoAnswersAndAFileThatAnswersNothing() throws IOException {
-        WorkingCopy copy = copy(Map.of("src/Stage1.java", CODE, "stage1.java", new byte[1], "Ids.java", CODE));
+        WorkingCopy copy = copy(Map.of("src/Stage1.java", CODE, "stage1.java", new byte[1], "Ids.java", new byte[2]));
 
         assertContains(String.join(" ", copy.notes()), "src/Stage1.java, stage1.java", "Ids.java");
         assertContains(copy(Map.of("work.rar", CODE)).notes().getFirst(), "work.rar");
     }
 
     @Test
-    void refusesAnArchiveThatIsDamagedOrPastALimit() throws IOException {
+    void refusesAnArchiveThatIsPastALimit() throws IOException {
         byte[] nested = CODE;
         for (int depth = 0; depth < 4; depth++) {
             nested = zip(Map.of(depth == 0 ? "Stage1.java" : "inner.zip", nested));
@@ -119,8 +124,22 @@ class IntakeTest {
         assertRefused(Map.of("work.zip", nested), "3 deep");
         assertRefused(many, "10,000 files");
         assertRefused(Map.of("big", new byte[(100 << 20) + 1]), "100 MB");
-        assertRefused(Map.of("work.zip", CODE), "work.zip cannot be unpacked");
         assertRefused(Map.of("src/../../Stage1.java", CODE), "leaves its folder");
+    }
+
+    @Test
+    void aDamagedZipCostsOnlyItsOwnFiles() throws IOException {
+        byte[] flipped = zip(Map.of("Stage1.java", CODE));
+        flipped[45] ^= 1; // in the file's data, so that the zip can still be listed
+        byte[] starter = ExerciseSource.starter(CATALOG.find("1").orElseThrow()).getBytes(UTF_8);
+
+        for (byte[] damaged : List.of(CODE, flipped)) {
+            WorkingCopy copy = copy(Map.of("Stage1.java", CODE, "old.zip", damaged));
+
+            assertFalse(copy.isEmpty());
+            assertContains(copy.notes().getFirst(), "old.zip cannot be unpacked");
+            assertTrue(copy(Map.of("Stage1.java", starter, "work.zip", damaged)).isEmpty());
+        }
     }
 
     private void assertRefused(Map<String, byte[]> files, String reason) {
@@ -131,18 +150,7 @@ class IntakeTest {
         Path zip = Files.write(Files.createTempFile(temp, "learner", ".zip"), zip(files));
         try (var archives = new Archives(temp)) {
             return new WorkingCopy(
-                    Files.createTempDirectory(temp, "copy"), archives.expand(archives.list(zip)), CATALOG);
+                    Files.createTempDirectory(temp, "copy"), archives.list(zip), archives, CATALOG, Map.of());
         }
-    }
-
-    static byte[] zip(Map<String, byte[]> files) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        try (var zip = new ZipOutputStream(bytes)) {
-            for (Map.Entry<String, byte[]> file : files.entrySet()) {
-                zip.putNextEntry(new ZipEntry(file.getKey()));
-                zip.write(file.getValue());
-            }
-        }
-        return bytes.toByteArray();
     }
 }

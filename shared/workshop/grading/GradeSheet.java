@@ -1,10 +1,14 @@
-package workshop;
+package workshop.grading;
 
 import bench.report.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import workshop.PlatformName;
+import workshop.Status;
+import workshop.WorkspaceReport;
 import workshop.WorkspaceReport.Row;
 
 /** A class's results as CSV for a spreadsheet, with one row per learner. */
@@ -20,9 +24,12 @@ public final class GradeSheet {
     private static final Pattern NOT_TEXT = Pattern.compile(
             "(?i)(?!\\.{0,2}/)\\P{L}|(true|false)$|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)\\p{L}*\\W*\\d");
 
+    /** A spreadsheet shows longer numbers rounded. */
+    private static final Pattern EXACT_NUMBER = Pattern.compile("[1-9]\\d{0,10}");
+
     private GradeSheet() {}
 
-    public static String of(List<WorkspaceReport> reports, List<String> exerciseIds) {
+    public static String of(List<Grade> grades, List<String> exerciseIds) {
         var header = new ArrayList<>(List.of("learner", "points", "max_points", "problem"));
         for (String id : exerciseIds) {
             EXERCISE_COLUMNS.forEach(column -> header.add(id + " " + column));
@@ -30,10 +37,34 @@ public final class GradeSheet {
         header.add("format_version");
         header.add("name");
         exerciseIds.forEach(id -> header.add(id + " points"));
+        header.addAll(List.of("platform_id", "late", "same_code"));
         var sheet = new StringBuilder(BYTE_ORDER_MARK);
         sheet.append(line(header.stream().map(GradeSheet::quoted).toList()));
-        reports.forEach(report -> sheet.append(line(cells(report, exerciseIds))));
+        for (Grade grade : grades) {
+            var cells = new ArrayList<>(cells(grade.report(), exerciseIds));
+            cells.add(
+                    EXACT_NUMBER.matcher(grade.platformId()).matches() ? grade.platformId() : text(grade.platformId()));
+            cells.add(text(grade.platformNames().stream().anyMatch(PlatformName::isLate) ? "late" : ""));
+            cells.add(text(sameCode(grade, grades, exerciseIds)));
+            sheet.append(line(cells));
+        }
         return sheet.toString();
+    }
+
+    /** Returns text such as "Bo, Cy in 3c; Bo in 4". */
+    private static String sameCode(Grade grade, List<Grade> grades, List<String> exerciseIds) {
+        var matches = new ArrayList<String>();
+        for (String id : exerciseIds.stream().filter(grade.code()::containsKey).toList()) {
+            String classmates = grades.stream()
+                    .filter(other -> other != grade
+                            && grade.code().get(id).equals(other.code().get(id)))
+                    .map(Grade::label)
+                    .collect(Collectors.joining(", "));
+            if (!classmates.isEmpty()) {
+                matches.add(classmates + " in " + id);
+            }
+        }
+        return String.join("; ", matches);
     }
 
     /** A workspace that was not verified gets no points, not even zero. */
@@ -66,7 +97,7 @@ public final class GradeSheet {
         return report.exercises().stream().filter(row -> row.id().equals(id)).findFirst();
     }
 
-    private static String text(String value) {
+    static String text(String value) {
         return quoted(NOT_TEXT.matcher(value).lookingAt() ? "'" + value : value);
     }
 
@@ -74,7 +105,7 @@ public final class GradeSheet {
         return '"' + Excerpt.escaped(value).replace("\"", "\"\"") + '"';
     }
 
-    private static String line(List<String> cells) {
+    static String line(List<String> cells) {
         return String.join(",", cells) + "\r\n";
     }
 }

@@ -1,0 +1,215 @@
+package workshop.grading;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static testing.Texts.assertContains;
+
+import bench.support.UserError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import score.Samples;
+import workshop.ExerciseSource;
+import workshop.TextFiles;
+import workshop.exercise.Catalog;
+import workshop.judge.Judgement;
+import workshop.judge.Submission;
+import workshop.judge.WarmJudge;
+
+/** What becomes of verdicts: the sheet, the feedback and the uploads. Each test chooses the verdicts itself. */
+class MarksTest {
+    private static final Catalog COURSE = Catalog.read(Path.of(""));
+    private static final Judgement PASSED = new Judgement.Passed(List.of(), Samples.of(List.of()), true, List.of());
+    private static final String CODE = "class Stage1 {}";
+    private static final String ASSIGNMENT = """
+        version = 1
+        [[exercise]]
+        id = "1"
+        points = 3
+        [[exercise]]
+        id = "2"
+        """;
+
+    @TempDir
+    private Path temp;
+
+    private final Map<String, byte[]> download = new TreeMap<>();
+    private final List<String> log = new CopyOnWriteArrayList<>();
+
+    @Test
+    void anInterruptedFirstGradingHasARowForEveryLearner() throws IOException {
+        handIn("ada_101_5001_Stage1.java", CODE);
+        handIn("bo_102_5002_notes.txt", "");
+
+        assertThrows(CancellationException.class, () -> grade(MarksTest::interrupt));
+
+        assertLinesMatch(List.of(".*ada_101\",,,.*did not reach.*", ".*bo_102\",,,.*notes.txt.*"), rows("grades.csv"));
+        assertFalse(Files.exists(temp.resolve("grades-for-canvas.csv")));
+    }
+
+    @Test
+    void anInterruptedSecondGradingKeepsTheMarksAndFeedback() throws IOException {
+        handIn("ada_101_5001_Stage1.java", CODE);
+        handIn("bo_102_5002_Stage1.java", CODE);
+        List<String> finished = grade(_ -> PASSED);
+        download.remove("ada_101_5001_Stage1.java");
+        handIn("ada_101_5003_notes.txt", "");
+
+        assertThrows(CancellationException.class, () -> grade(MarksTest::interrupt));
+
+        assertEquals(finished, rows("grades.csv"));
+        assertContains(Files.readString(temp.resolve("grades-feedback/ada_101/feedback.html")), "3 of 4");
+        assertLinesMatch(List.of(".*notes.txt.*", ".*did not reach.*"), rows("grades-unfinished-1.csv"));
+        assertContains(log.toString(), "grades-unfinished-1.csv", "grades.csv is unchanged");
+
+        assertContains(grade(_ -> PASSED).getFirst(), "notes.txt");
+        assertContains(Files.readString(temp.resolve("grades-feedback/ada_101/feedback.html")), "notes.txt");
+        assertFalse(Files.exists(temp.resolve("grades-unfinished-2.csv")));
+    }
+
+    @Test
+    void aFailedWriteKeepsBothTheOldMarksAndTheNew() throws IOException {
+        handIn("ada_101_5001_Stage1.java", CODE);
+        List<String> finished = grade(_ -> PASSED);
+        handIn("bo_102_5002_Stage1.java", CODE);
+        Files.createFile(temp.resolve("grades-feedback/bo_102"));
+
+        assertThrows(UserError.class, () -> grade(_ -> PASSED));
+
+        assertEquals(finished, rows("grades.csv"));
+        assertContains(rows("grades-unfinished-1.csv").getLast(), "bo_102\",3,4,");
+    }
+
+    @Test
+    void theWrongDownloadDoesNotReplaceTheSheet() throws IOException {
+        handIn("Stage1.java", CODE);
+        List<String> finished = grade(_ -> PASSED);
+        download.clear();
+        handIn("slides.pdf", "");
+
+        assertEquals(finished, grade(_ -> PASSED));
+    }
+
+    @Test
+    void moodleGetsMarksAndFeedbackByNumber() throws IOException {
+        handIn("Ng, Jo_101_assignsubmission_file/Stage1.java", CODE);
+        handIn("Ng, Jo_102_assignsubmission_file/notes.txt", "");
+        handIn("Default group_assignsubmission_file/Stage1.java", CODE);
+
+        assertContains(grade(_ -> PASSED).getLast(), ",102,");
+
+        assertLinesMatch(
+                List.of(
+                        "Identifier,Full name,Grade,Last modified (grade)",
+                        "Participant 101,\"Ng, Jo\",3,[-\\d]+T[:\\d]+Z"),
+                Files.readAllLines(temp.resolve("grades-for-moodle.csv")));
+        assertLinesMatch(
+                List.of(
+                        "(?s)Ng, Jo_101_assignsubmission_file_/feedback.html: .*3 of 4.*",
+                        "(?s)Ng, Jo_102_assignsubmission_file_/feedback.html: .*notes.txt.*"),
+                unpacked("grades-for-moodle.zip"));
+        assertContains(log.toString(), "No mark to upload for Ng, Jo (102)", "Nothing to upload for Default group");
+    }
+
+    @Test
+    void canvasGetsFeedbackThatOpensUnderTheNameOfTheLearnersFile() throws IOException {
+        handIn("ada_LATE_101_5000_essay.pdf", "");
+        handIn("ada_LATE_101_5001_Stage1.java", CODE);
+        handIn("anon_a1B2c_5003_Stage1.java", CODE);
+        handIn("bo_103_text.html", "");
+        download.put("team_7_102_5002_work.zip", Upload.zip(Map.of("Stage2.java", CODE.getBytes(UTF_8))));
+
+        assertContains(grade(_ -> PASSED).getFirst(), ",101,\"late\",");
+
+        assertEquals(
+                List.of(
+                        "Student,ID,SIS User ID,SIS Login ID,Section,\"week1\"",
+                        "\"ada\",101,,,,3",
+                        "\"team_7\",102,,,,1"),
+                Files.readAllLines(temp.resolve("grades-for-canvas.csv")));
+        assertLinesMatch(
+                List.of(
+                        "(?s)ada_101_5001_feedback.txt: Feedback for ada.*3 of 4.*",
+                        "(?s)anon_a1B2c_5003_feedback.txt: .*",
+                        "(?s)team-7_102_5002_feedback.zip/feedback.html: <.*1 of 4.*"),
+                unpacked("grades-for-canvas.zip"));
+    }
+
+    @Test
+    void namesClassmatesWithTheSameCodeUnlessItIsOurs() throws IOException {
+        handIn("ada/Stage1.java", CODE);
+        handIn("bo/Stage1.java", "// mine\nclass Mine {\r\n}");
+        handIn("cy/Stage1.java", "class Stage1 { int other; }");
+        for (String learner : List.of("ada", "cy")) {
+            handIn(
+                    learner + "/Stage2.java",
+                    ExerciseSource.solution(COURSE.find("2").orElseThrow()));
+        }
+
+        assertLinesMatch(List.of(".*,\"bo in 1\"", ".*,\"ada in 1\"", ".*,\"\""), grade(_ -> PASSED));
+    }
+
+    @Test
+    void namesWorkForAnotherExerciseButNoHelperOrStarter() throws IOException {
+        handIn("src/Stage1.java", "//SOURCES Helper.java\n" + CODE);
+        handIn("src/Helper.java", "class Helper {}");
+        handIn("src/Stage3a.java", ExerciseSource.starter(COURSE.find("3a").orElseThrow()));
+        handIn("src/Stage4.java", "class Stage4 {}");
+
+        assertContains(grade(_ -> PASSED).getFirst(), ",3,4,\"Not graded", ": src/Stage4.java.\"");
+    }
+
+    private static Judgement interrupt(Submission submission) {
+        throw new CancellationException(submission.file());
+    }
+
+    private void handIn(String path, String text) {
+        download.put(path, text.getBytes(UTF_8));
+    }
+
+    private List<String> grade(Function<Submission, Judgement> verdicts) throws IOException {
+        Catalog catalog = COURSE.withAssignment(Files.writeString(temp.resolve("week1.toml"), ASSIGNMENT));
+        Path zip = Files.write(temp.resolve("download.zip"), Upload.zip(download));
+        Path sheet = temp.resolve("grades.csv");
+        var worker = new LearnerGrader.Worker(
+                (submission, _) -> new WarmJudge.Result(verdicts.apply(submission), List.of()), () -> log.add("stop"));
+        try (var files = new GradeFiles(sheet, catalog, log::add)) {
+            var grading = new Grading(catalog, 1, Optional.of(files.feedbackFolder()), log::add, _ -> worker);
+            files.finish(
+                    grading.grade(List.of(zip), files::saveSoFar),
+                    text -> TextFiles.update(sheet, text.getBytes(UTF_8)));
+        }
+        return rows("grades.csv");
+    }
+
+    private List<String> rows(String sheet) throws IOException {
+        return Files.readAllLines(temp.resolve(sheet)).stream().skip(1).toList();
+    }
+
+    /** Returns "PATH: TEXT" for each file. */
+    private List<String> unpacked(String zip) throws IOException {
+        var files = new ArrayList<String>();
+        try (var archives = new Archives(temp)) {
+            for (Entry file : archives.expand(archives.list(temp.resolve(zip)))) {
+                try (InputStream in = file.content().open()) {
+                    files.add(file.path() + ": " + new String(in.readAllBytes(), UTF_8));
+                }
+            }
+        }
+        return files;
+    }
+}
