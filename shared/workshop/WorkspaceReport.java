@@ -18,7 +18,7 @@ import workshop.exercise.Exercise;
  * One learner's progress, as {@code progress} prints it. Making a report never changes the workspace.
  *
  * @param name the learner's, as far as the folder's name shows it
- * @param error why the folder could not be read; there are then no exercises
+ * @param error why the folder could not be read or verified; the exercises are then only those with a verdict
  * @param warning why the report may be incomplete
  */
 public record WorkspaceReport(

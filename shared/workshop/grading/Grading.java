@@ -89,6 +89,7 @@ public final class Grading {
                 save.run();
                 int workers = Math.min(MAX_WORKERS, Runtime.getRuntime().availableProcessors());
                 judgeWaiting(learners, workers, save);
+                judgeWaiting(learners, 1, save); // Our own workers may be the load that left an exercise undecided.
                 return grades(learners);
             } finally {
                 delete(scratch);
@@ -164,13 +165,15 @@ public final class Grading {
         }
     }
 
+    private record Job(WorkingCopy copy, LearnerGrader grader) {}
+
     /** The grading of one submission. */
     private final class Learner {
         private final HandIn handIn;
         private final String position;
         private final Optional<FeedbackFolder> folder;
         private final Map<Path, String> files = new HashMap<>();
-        private Optional<WorkingCopy> toJudge = Optional.empty();
+        private Optional<Job> toJudge = Optional.empty();
         private volatile Grade grade;
 
         Learner(HandIn handIn, String position, Optional<FeedbackFolder> folder) {
@@ -197,7 +200,8 @@ public final class Grading {
                             .map(this::withoutFeedback)
                             .orElseGet(() -> ungraded(String.join(" ", copy.notes())));
                 } else {
-                    toJudge = Optional.of(copy);
+                    var grader = new LearnerGrader(place, firstSeed, folder.isPresent(), startWorker);
+                    toJudge = Optional.of(new Job(copy, grader));
                 }
             } catch (IOException e) {
                 grade = ungraded(WorkingCopy.refusal(UserError.reason(e)));
@@ -246,11 +250,14 @@ public final class Grading {
         }
 
         void judge() {
-            WorkingCopy copy = toJudge.orElseThrow();
-            try (var grader =
-                    new LearnerGrader(copy.folder(), firstSeed, folder.isPresent(), startWorker.apply(copy.folder()))) {
+            WorkingCopy copy = toJudge.orElseThrow().copy();
+            LearnerGrader grader = toJudge.orElseThrow().grader();
+            try {
                 Verifier announcing = (exercise, source) -> {
-                    log.accept(position + " judging " + pathOf(copy.answer(exercise)));
+                    if (grader.needsJudging(exercise.id())) {
+                        String repeat = grader.isUndecided(exercise.id()) ? " again, alone" : "";
+                        log.accept(position + " judging " + pathOf(copy.answer(exercise)) + repeat);
+                    }
                     return grader.judge(exercise, source);
                 };
                 WorkspaceReport ofCopy = WorkspaceReport.of(
@@ -261,7 +268,11 @@ public final class Grading {
                         .map(grader::portable)
                         .map(this::ungraded)
                         .orElseGet(() -> graded(ofCopy, copy, grader));
-                toJudge = Optional.empty();
+                if (catalog.ids().stream().noneMatch(grader::isUndecided)) {
+                    toJudge = Optional.empty();
+                }
+            } finally {
+                grader.stopWorker();
             }
         }
 
@@ -273,13 +284,28 @@ public final class Grading {
             if (rows.stream().noneMatch(row -> row.status() == Status.PASSED || row.status() == Status.FAILED)) {
                 notes.add("No exercise's file differs from its starter.");
             }
+            List<Row> undecided =
+                    rows.stream().filter(row -> grader.isUndecided(row.id())).toList();
+            for (Row row : undecided) {
+                notes.add("Exercise " + row.id() + " could not be verified ("
+                        + row.reason().orElse("") + ").");
+            }
             var warnings = new ArrayList<>(notes);
             ofCopy.warning().ifPresent(warnings::add);
             Optional<String> warning = Optional.of(String.join(" ", warnings)).filter(text -> !text.isEmpty());
+            List<Row> decided =
+                    rows.stream().filter(row -> !undecided.contains(row)).toList();
+            Optional<String> error =
+                    warning.filter(_ -> !undecided.isEmpty()).map(text -> text + " Grade again on an idle machine.");
             var report = new WorkspaceReport(
-                    handIn.folder(), handIn.name(), Optional.empty(), warning, ofCopy.current(), rows);
+                    handIn.folder(),
+                    handIn.name(),
+                    error,
+                    warning.filter(_ -> error.isEmpty()),
+                    ofCopy.current(),
+                    decided);
             var page = new FeedbackPage(report, notes);
-            for (Row row : rows) {
+            for (Row row : decided) {
                 Path file = WorkingCopy.fileOf(catalog.find(row.id()).orElseThrow());
                 String replay =
                         ofCopy.exercises().get(rows.indexOf(row)).replay().orElse("");

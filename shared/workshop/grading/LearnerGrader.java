@@ -4,6 +4,7 @@ import bench.check.CheckRequest.Mode;
 import bench.explain.Obstacles;
 import bench.source.NodeFiles;
 import bench.source.NodeSource;
+import bench.source.OwnThreads;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import bench.support.Shell;
@@ -13,22 +14,29 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import workshop.Verifier;
 import workshop.exercise.Exercise;
 import workshop.judge.Judgement;
 import workshop.judge.Submission;
 import workshop.judge.WarmJudge;
 
-/** Judges one learner's exercises in a JVM that nobody else's code runs in. Its working directory is their copy. */
-final class LearnerGrader implements Verifier, AutoCloseable {
+/**
+ * Judges one learner's exercises in a JVM that nobody else's code runs in. Its working directory is their copy. Asked
+ * again, it repeats only the exercises that are undecided.
+ */
+final class LearnerGrader implements Verifier {
     private final Path folder;
     private final long firstSeed;
     private final boolean explains;
-    private final Worker worker;
-    private final Map<String, List<String>> failures = new HashMap<>();
+    private final Function<Path, Worker> startWorker;
+    private final Map<String, WarmJudge.Result> results = new HashMap<>();
+    private final Set<String> undecided = new HashSet<>();
     private final Set<String> missingOnlyLimits = new HashSet<>();
+    private Optional<Worker> worker = Optional.empty();
 
     /**
      * Where one learner's code runs.
@@ -42,18 +50,59 @@ final class LearnerGrader implements Verifier, AutoCloseable {
         }
     }
 
-    LearnerGrader(Path folder, long firstSeed, boolean explains, Worker worker) {
+    LearnerGrader(Path folder, long firstSeed, boolean explains, Function<Path, Worker> startWorker) {
         this.folder = folder;
         this.firstSeed = firstSeed;
         this.explains = explains;
-        this.worker = worker;
+        this.startWorker = startWorker;
     }
 
     @Override
     public Judgement judge(Exercise exercise, NodeSource source) {
-        WarmJudge.Result result = resultOf(exercise, source);
-        failures.put(exercise.id(), lines(result));
-        return result.judgement();
+        String id = exercise.id();
+        if (needsJudging(id)) {
+            boolean isRepeat = undecided.remove(id);
+            results.put(id, resultOf(exercise, source));
+            if (mayBeMachinesFault(results.get(id).judgement(), source, isRepeat)) {
+                undecided.add(id);
+            }
+        }
+        return results.get(id).judgement();
+    }
+
+    boolean needsJudging(String exerciseId) {
+        return !results.containsKey(exerciseId) || isUndecided(exerciseId);
+    }
+
+    boolean isUndecided(String exerciseId) {
+        return undecided.contains(exerciseId);
+    }
+
+    /**
+     * Load cannot change a simulated run, so a node that proves nothing there has itself to blame. So has one whose
+     * judge ends without a verdict twice.
+     */
+    private static boolean mayBeMachinesFault(Judgement judgement, NodeSource source, boolean isRepeat) {
+        return switch (judgement) {
+            case Judgement.Inconclusive _ -> !isSimulated(source);
+            case Judgement.Aborted _ -> !isRepeat;
+            default -> false;
+        };
+    }
+
+    private static boolean isSimulated(NodeSource source) {
+        try {
+            return OwnThreads.in(source).isEmpty();
+        } catch (SourceProblem _) {
+            return false;
+        }
+    }
+
+    private WarmJudge.Result run(Submission submission) {
+        if (worker.isEmpty()) {
+            worker = Optional.of(startWorker.apply(folder));
+        }
+        return worker.get().judge().apply(submission, explains);
     }
 
     private WarmJudge.Result resultOf(Exercise exercise, NodeSource source) {
@@ -70,14 +119,14 @@ final class LearnerGrader implements Verifier, AutoCloseable {
         var relative = new NodeSource(WorkingCopy.fileOf(exercise), source.text());
         Submission submission =
                 Submission.of(exercise, relative).with(Mode.VERIFICATION).fromSeed(firstSeed);
-        WarmJudge.Result result = worker.judge().apply(submission, explains);
+        WarmJudge.Result result = run(submission);
         boolean missesLimit = result.judgement() instanceof Judgement.Failed failed
                 && failed.anomaly().equals(Obstacles.MISSED_LIMIT);
         if (!missesLimit || exercise.pointsIfCorrect() == 0) {
             return result;
         }
         // The check stopped at the missed limit, so the remaining runs have yet to show that the node is correct.
-        WarmJudge.Result unlimited = worker.judge().apply(submission.withoutLimits(), explains);
+        WarmJudge.Result unlimited = run(submission.withoutLimits());
         if (!(unlimited.judgement() instanceof Judgement.Passed)) {
             return unlimited;
         }
@@ -95,7 +144,8 @@ final class LearnerGrader implements Verifier, AutoCloseable {
 
     /** Returns what {@code watch} would say about an exercise's failure, in the learner's own workspace. */
     List<String> failure(String exerciseId) {
-        return failures.getOrDefault(exerciseId, List.of()).stream()
+        return Optional.ofNullable(results.get(exerciseId)).stream()
+                .flatMap(result -> lines(result).stream())
                 .map(this::portable)
                 .toList();
     }
@@ -124,8 +174,8 @@ final class LearnerGrader implements Verifier, AutoCloseable {
         };
     }
 
-    @Override
-    public void close() {
-        worker.stop().run();
+    void stopWorker() {
+        worker.map(Worker::stop).ifPresent(Runnable::run);
+        worker = Optional.empty();
     }
 }

@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import score.Samples;
 import workshop.ExerciseSource;
 import workshop.TextFiles;
 import workshop.exercise.Catalog;
+import workshop.judge.EchoNodes;
 import workshop.judge.Judgement;
 import workshop.judge.Submission;
 import workshop.judge.WarmJudge;
@@ -34,6 +36,7 @@ import workshop.judge.WarmJudge;
 class MarksTest {
     private static final Catalog COURSE = Catalog.read(Path.of(""));
     private static final Judgement PASSED = new Judgement.Passed(List.of(), Samples.of(List.of()), true, List.of());
+    private static final Judgement VACUOUS = new Judgement.Inconclusive("nothing was read", List.of());
     private static final String CODE = "class Stage1 {}";
     private static final String ASSIGNMENT = """
         version = 1
@@ -171,6 +174,43 @@ class MarksTest {
         handIn("src/Stage4.java", "class Stage4 {}");
 
         assertContains(grade(_ -> PASSED).getFirst(), ",3,4,\"Not graded", ": src/Stage4.java.\"");
+    }
+
+    @Test
+    void repeatsOnlyTheUndecidedExerciseOnceAllWorkersHaveStopped() throws IOException {
+        handIn("ada/Stage1.java", EchoNodes.THREADED);
+        handIn("ada/Stage2.java", CODE);
+        handIn("bo/Stage1.java", CODE);
+
+        List<String> rows = grade(submission -> {
+            log.add("run");
+            boolean isAlone = Collections.frequency(log, "stop") == 2;
+            return isAlone || submission.text().equals(CODE) ? PASSED : VACUOUS;
+        });
+
+        assertContains(rows.getFirst(), "ada\",4,4,\"\",");
+        assertEquals(4, Collections.frequency(log, "run"));
+    }
+
+    @Test
+    void anUndecidedNodeGetsNoMarkButALazySimulatedOneGetsZero() throws IOException {
+        handIn("busy_101_5001_Stage1.java", EchoNodes.THREADED);
+        handIn("lazy_102_5002_Stage1.java", EchoNodes.CORRECT);
+
+        List<String> rows = grade(_ -> VACUOUS);
+
+        assertContains(rows.getFirst(), "101\",,,\"Exercise 1 could not be verified", "nothing was read");
+        assertContains(rows.getLast(), "102\",0,4,", "nothing was read");
+        assertEquals(List.of("\"lazy\",102,,,,0"), rows("grades-for-canvas.csv"));
+    }
+
+    @Test
+    void aJudgeThatDiesIsTriedOnceMore() throws IOException {
+        handIn("Stage1.java", CODE);
+        var died = new Judgement.Aborted("The judge's process exited.");
+
+        assertContains(grade(_ -> log.contains("stop") ? PASSED : died).getFirst(), ",3,4,");
+        assertContains(grade(_ -> died).getFirst(), ",0,4,");
     }
 
     private static Judgement interrupt(Submission submission) {
