@@ -1,5 +1,6 @@
 package bench.explain;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.DecidingSteps;
 import bench.explain.finding.Facts;
@@ -36,6 +37,7 @@ final class Analyses {
                 .findFirst()
                 .map(first -> new Finding(
                         Optional.of(Cause.COMPARED_BY_IDENTITY),
+                        Optional.of(Advice.USE_EQUALS),
                         "%s The comparison%s took two `%s` objects with the value %s to be different."
                                 .formatted(
                                         finding.statement()

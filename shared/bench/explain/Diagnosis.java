@@ -5,6 +5,7 @@ import bench.explain.Explanation.Line;
 import bench.explain.Explanation.Shrunk;
 import bench.explain.QuotedLines.Quote;
 import bench.explain.experiment.Experiment;
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.DecidingSteps;
 import bench.explain.finding.Finding;
@@ -98,9 +99,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 experiment.map(Experiment::sentence).stream().toList(),
                 culprits(),
                 quotes(heading, events, why, isSliced() ? "" : fields),
-                cause.map(each -> each.advice(run.graph()))
-                        .filter(advice -> !advice.isEmpty())
-                        .orElse(null),
+                cause.flatMap(_ -> finding.advice()).map(Advice::text).orElse(null),
                 heading.replay());
     }
 

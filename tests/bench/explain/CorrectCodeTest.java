@@ -2,6 +2,7 @@ package bench.explain;
 
 import static testing.Texts.assertContains;
 
+import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,25 @@ class CorrectCodeTest {
                     """);
 
         assertContains(explanation(node), "removeIf", "never stored it", "Either write may win");
+    }
+
+    @Test
+    void anOffsetThatGoesBackIsTracedToTheLowerCommit() throws IOException {
+        EditedSolution node = EditedSolution.of("5a").replacing("Math::max", "(_, latest) -> latest");
+        assertContains(explanation(node), "`commit_offsets`", "Keep the highest offset");
+    }
+
+    @Test
+    void aSkipIsTracedToAnOffsetBelowOneThatWasShown() throws IOException, SourceProblem {
+        EditedSolution.ofFile("challenges/exercises/5c-log.java")
+                .replacing("private long counter;", "private long counter; private long highest;")
+                .replacing(
+                        "sync.appends().forEach(this::store);",
+                        "sync.appends().forEach(each -> { store(each); highest = each.offset(); });")
+                .replacing(".tailMap(offset)", ".subMap(offset, Math.max(offset, highest + 1))")
+                .check(folder, "--strict --rate 1100 --time-limit 0.16 --key-count 4 --seed 33".split(" "))
+                .failsWith("gave out offset 3", "had shown offset 4")
+                .omits("had already");
     }
 
     private String explanation(EditedSolution node) throws IOException {

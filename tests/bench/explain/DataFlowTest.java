@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.counter.CounterAction;
 import bench.checker.set.SetAction;
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.flow.DataFlow;
@@ -59,6 +60,7 @@ class DataFlowTest {
         record AddOk() {}
         record ReadOk(long value) {}
         kv.Kv<Long> lin = new kv.Kv<>(this, kv.Kv.LIN, Long.class);
+        kv.Kv<Long> seq = new kv.Kv<>(this, kv.Kv.SEQ, Long.class);
         long sum;
         """;
 
@@ -187,6 +189,7 @@ class DataFlowTest {
         TracedFailure run = set(
                 "--node-count 2", ONE_ELEMENT, "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
         assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message to n1 contained it");
+        assertAdvice(run, Advice.FORWARD);
         assertWire(run, Cause.NOT_SENT, "n0 received 701");
     }
 
@@ -197,6 +200,7 @@ class DataFlowTest {
             on(Copy.class, (Copy m) -> { seen.add(m.element()); });
             """);
         assertFinding(run.finding(), Cause.NOT_RESENT, 3, "once, the partition dropped it, and no later message");
+        assertAdvice(run, Advice.RESEND);
         assertWire(run, Cause.NOT_RESENT, "once, the partition dropped it, and no later message");
     }
 
@@ -231,6 +235,7 @@ class DataFlowTest {
             on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
             every(Duration.ofSeconds(3), () -> seen = new TreeSet<>());
             """);
+        assertAdvice(run, null);
         assertFinding(run.finding(), Cause.OVERWRITTEN, 3, "changed `seen` from [701] to [] in a background task");
     }
 
@@ -242,6 +247,7 @@ class DataFlowTest {
                 GENERATED,
                 "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
         assertFinding(run.finding(), Cause.LOST_IN_RESTART, 2, "in `seen` and lost it when it crashed");
+        assertAdvice(run, Advice.SAVE_FIRST);
         assertWire(run, Cause.LOST_IN_RESTART, "No message brought it back");
     }
 
@@ -279,11 +285,92 @@ class DataFlowTest {
     @Test
     void blamesALostUpdateRatherThanAStaleRead() throws Exception {
         TracedFailure run = counter("--node-count 3 --rate 100", GENERATED, """
-            var seq = new kv.Kv<>(this, kv.Kv.SEQ, Long.class);
             on(Add.class, m -> { seq.write("sum", seq.read("sum").orElse(0L) + m.delta()); return new AddOk(); });
             on(Read.class, m -> new ReadOk(seq.read("sum").orElse(0L)));
             """);
         assertWire(run, Cause.OVERWRITTEN, "but acknowledged adds sum to", "does not check the old value");
+    }
+
+    @Tag("long")
+    @Test
+    void doesNotAdviseSavingWhatTheNodeHasSaved() throws Exception {
+        TracedFailure run = set("--node-count 1 --rate 20 --faults crash", GENERATED, """
+            var store = new kv.Kv<>(this, kv.Kv.LIN, String.class);
+            on(Add.class, m -> { seen.add(m.element()); store.write("last", "x" + m.element()); return new AddOk(); });
+            """);
+        assertFinding(run.finding(), Cause.LOST_IN_RESTART, 3, "lost it when it crashed");
+        assertAdvice(run, null);
+    }
+
+    @Tag("long")
+    @Test
+    void showsTheDigestThatHidADroppedValue() throws Exception {
+        TracedFailure run = set("--node-count 2 --rate 20 --faults partition", GENERATED, SEND_ONCE + """
+            on(Beat.class, (Beat m, String peer) -> { if (m.count() != seen.size() / 100)
+                seen.forEach(element -> send(peer, new Copy(element, 0))); });
+            on(Copy.class, (Copy m) -> { seen.add(m.element()); });
+            every(Duration.ofSeconds(1), () -> send(peers().getFirst(), new Beat(seen.size() / 100)));
+            """);
+        assertFinding(
+                run.finding(),
+                null,
+                4,
+                "the partition dropped it",
+                "`beat 0`",
+                "skipped `send()` at line 5",
+                "(0 == 0)");
+        assertAdvice(run, null);
+    }
+
+    @Test
+    void showsTheDigestThatKeptAValueOutOfAReply() throws Exception {
+        TracedFailure run = set("--node-count 2", List.of(new SetAction.Add(0), new SetAction.Add(1)), """
+            on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
+            on(Above.class, m -> new ReadOk(m.cursor() == seen.size() ? Set.of() : seen));
+            every(Duration.ofSeconds(1), () -> seen.addAll(rpc(peers().getFirst(), new Above(seen.size())).value()));
+            """);
+        assertFinding(run.finding(), null, 3, "`above 1`", "(1 == 1) at line 3");
+    }
+
+    @Tag("long")
+    @Test
+    void blamesAWriteThatLeftTheViewStale() throws Exception {
+        TracedFailure run = counter("--node-count 3", TWO_ADDS.subList(0, 1), """
+            on(Add.class, m -> { seq.write("sync", 1L); seq.write("sum", m.delta()); return new AddOk(); });
+            on(Read.class, m -> { seq.write("sync", 1L);
+                return new ReadOk(seq.read("sum").orElse(0L)); });
+            """);
+        assertFinding(run.finding(), Cause.STALE_READ, 3, "`write sync := 1` at line 3", "unchanged value does not");
+        assertAdvice(run, Advice.WRITE_UNIQUE_VALUE);
+        assertWire(run, Cause.STALE_READ, "unchanged value does not");
+    }
+
+    @Test
+    void findsAStaleReadInTheBackground() throws Exception {
+        TracedFailure run = counter("--node-count 3", TWO_ADDS.subList(0, 1), """
+            on(Add.class, m -> { seq.write("sum", m.delta()); return new AddOk(); });
+            every(Duration.ofSeconds(6), () -> sum = seq.read("sum").orElse(0L));
+            on(Read.class, m -> new ReadOk(sum));
+            """);
+        assertFinding(run.finding(), Cause.STALE_READ, 3, "read of seq-kv returned nothing when key `sum` held 10");
+        assertAdvice(run, Advice.WRITE_BEFORE_READ);
+        assertWire(run, Cause.STALE_READ, "returned nothing");
+    }
+
+    @Tag("long")
+    @Test
+    void findsAStaleReadBeforeAWrite() throws Exception {
+        TracedFailure run = counter("--node-count 2", TWO_ADDS, """
+            on(Add.class, m -> { sleep(Duration.ofMillis(m.delta()));
+                seq.write("sum", seq.read("sum").orElse(0L) + m.delta()); return new AddOk(); });
+            on(Read.class, m -> { seq.write(id(), ++sum); return new ReadOk(seq.read("sum").orElse(0L)); });
+            """);
+        assertFinding(run.finding(), Cause.OVERWRITTEN, 3, "from 10 to 100", "read of seq-kv returned nothing");
+        assertAdvice(run, Advice.USE_CAS);
+    }
+
+    private static void assertAdvice(TracedFailure run, Advice advice) {
+        assertEquals(Optional.ofNullable(advice), run.finding().advice());
     }
 
     private static void assertFinding(Finding finding, Cause cause, int line, String... facts) {

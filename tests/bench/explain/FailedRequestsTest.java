@@ -1,10 +1,10 @@
 package bench.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -61,34 +60,6 @@ class FailedRequestsTest {
             """);
         assertFinding(run.finding(), Cause.UNCAUGHT_EXCEPTION, 14, "n1's handler for n0's `ask` threw", "two lines");
         assertSays(run.fromWire(), "n1 replied to n0's `ask` with `error 13");
-    }
-
-    @Test
-    void noAdviceNamesWhatTheRunLacks() throws Exception {
-        TracedFailure run = run("unanswered", "on(Echo.class, m -> null);");
-        var absent = Pattern.compile(
-                "\\b(locks?|seq-kv|lww-kv|increments|timeout|deadline|retry|majority|round trip|that throws)\\b");
-        for (Cause cause : Cause.values()) {
-            String advice = cause.advice(run.graph());
-            assertEquals(cause == Cause.LOOP || cause == Cause.SILENCE, advice.isEmpty(), cause::label);
-            assertFalse(absent.matcher(advice).find(), cause + ": " + advice);
-        }
-    }
-
-    @Test
-    void adviceNamesWhatTheRunContains() throws Exception {
-        TracedFailure run = run("unanswered", """
-            on(Echo.class, m -> {
-                new kv.Kv<>(this, kv.Kv.SEQ, Long.class).read("key");
-                retry(() -> rpc(peers().getFirst(), new Ask(), Duration.ofMillis(500)));
-                return new EchoOk(m.echo());
-            });
-            on(Ask.class, m -> null);
-            """);
-        String stale = Cause.STALE_READ.advice(run.graph());
-        assertTrue(stale.contains("seq-kv") && !stale.contains("lww-kv"), stale);
-        assertTrue(Cause.WRONG_OUTCOME.advice(run.graph()).contains("timeout"));
-        assertTrue(Cause.EXCESS_MESSAGES.advice(run.graph()).contains("Resend"));
     }
 
     @Test
@@ -166,7 +137,7 @@ class FailedRequestsTest {
             });
             """);
         assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "made 5 requests that failed", "error 20");
-        assertTrue(run.advice().contains("A retry needs fresh inputs"), run.advice());
+        assertEquals(Optional.of(Advice.CHANGE_RETRY), run.finding().advice());
         assertSays(run.fromWire(), "lin-kv replied to n0's `cas` with `error 20");
     }
 
@@ -194,7 +165,7 @@ class FailedRequestsTest {
             });
             """);
         assertFinding(run.finding(), Cause.ENDLESS_WAIT, 14, "nothing ended that wait");
-        assertFalse(run.advice().contains("retry"), run.advice());
+        assertEquals(Optional.empty(), run.finding().advice());
     }
 
     @Tag("long")

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.explain.experiment.Replays;
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Cost;
 import bench.explain.graph.EventGraph;
@@ -43,15 +44,16 @@ class MissedLimitTest {
     @Tag("long")
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        # node                                     | fact
-        tests/gallery/nodes/broadcast-again-too-soon | the response to the first arrived
-        tests/gallery/nodes/broadcast-polls-all      | repeat an earlier message
-        tests/gallery/nodes/3d-grid                | are first sends without a new value
+        # node                                       | fact                                | advice
+        tests/gallery/nodes/broadcast-again-too-soon | the response to the first arrived   | WAIT_FOR_RESPONSE
+        tests/gallery/nodes/broadcast-polls-all      | repeat an earlier message           |
+        tests/gallery/nodes/3d-grid                  | are first sends without a new value | BATCH
         """)
-    void accountsForEveryMessage(String node, String fact) throws SourceProblem {
+    void accountsForEveryMessage(String node, String fact, Advice advice) throws SourceProblem {
         Run run = run(node + ".java", RUN, FEW_MESSAGES);
         MissedLimit limit = run.explain(run.trace());
         assertAccountsForMessages(limit, fact);
+        assertEquals(Optional.ofNullable(advice), limit.finding().advice());
     }
 
     @Tag("long")
@@ -75,6 +77,7 @@ class MissedLimitTest {
         Run run = run(BOXED, "-w broadcast --node-count 3 --rate 200 --latency 100 --time-limit 2", FEW_MESSAGES);
         MissedLimit limit = run.explain(run.trace());
         assertAccountsForMessages(limit, "times; the response to the first arrived after 20");
+        assertEquals(Optional.of(Advice.SEND_ONLY_CHANGES), limit.finding().advice());
 
         MissedLimit fromWire = run.explain(Wire.of(run.trace()));
         assertAccountsForMessages(fromWire, limit.finding().statement().split(" For example")[0]);

@@ -25,10 +25,6 @@ record TracedFailure(
         return EventGraph.of(outcome.history(), trace, recording);
     }
 
-    String advice() {
-        return finding().cause().orElseThrow().advice(graph());
-    }
-
     /** Returns what the analysis would find if the nodes were processes. */
     Finding fromWire() {
         return analyse(EventGraph.of(outcome.history(), Wire.of(trace)));

@@ -1,16 +1,43 @@
 package bench.explain.finding;
 
-import bench.explain.graph.EventGraph;
-import java.util.function.Predicate;
+/**
+ * The repairs that an explanation can propose. Each names an action. An analysis gives one only where the run shows that
+ * the node needs it and does not do it already, so a {@link Cause} alone implies none.
+ */
+public enum Advice {
+    FORWARD("Forward each update until it has reached every node that serves reads."),
+    RESEND("Resend until the receiver acknowledges."),
+    KEEP_RESENDING("Do not stop resending before the receiver has acknowledged."),
+    KEEP_UNTIL_ACKNOWLEDGED("Keep a value for each receiver until that receiver has acknowledged that very value."),
+    SHORTEN_TIMER("If that timer is meant to send the update, shorten its delay."),
+    USE_EQUALS("On strings and boxed numbers, == asks whether they are the same object. Use equals."),
+    KEEP_HIGHEST_COMMIT("Commits can arrive in any order. Keep the highest offset for each key."),
+    SAVE_FIRST("A node's fields do not survive a crash. Save what must last before replying."),
+    IGNORE_REPEATS("Apply an update only once: recognise a repeat by an id that is the same in each attempt."),
+    WRITE_BEFORE_READ("Before each read, write a unique value to seq-kv, which brings this node's view up to date."
+            + " Writing an unchanged value does not help."),
+    WRITE_UNIQUE_VALUE("Write a value that no node has written before, such as a random number."),
+    USE_LIN_KV("lww-kv may return an old value. Keep this key in lin-kv, whose reads are always current."),
+    FINISH_BEFORE_WAIT("Other tasks run during a wait. Finish the update before it, or allow for their changes."),
+    USE_CAS("A value that was read can be out of date. Write with cas, and start over if that fails."),
+    ACKNOWLEDGE_LATER("Acknowledge a write only after the store has accepted it."),
+    REFUSE_ONLY_IF_CERTAIN("Send a definite error only if the node knows that nothing took effect."),
+    RETRY_COMMIT("Retry the commit in the node until that offset, or a higher one, is committed."),
+    DISTINGUISH_IDS("Put something into each id that no other node uses, such as the node's name."),
+    AGREE_ON_OWNER("Make all nodes agree on the one node that assigns a key's offsets."),
+    CHANGE_RETRY("The store rejected the same request each time. Change it before you retry."),
+    WAIT_FOR_RESPONSE("Wait longer than a round trip before you send a message again."),
+    SEND_ONLY_CHANGES("Do not send a peer the same values again once it has responded."),
+    BATCH("Send several values per message."),
+    USE_FEWER_LINKS("Send each value along fewer links, so that it reaches each node once.");
 
-/** A part of the advice for a {@link Cause}, and the runs for which it makes sense. */
-record Advice(Predicate<EventGraph> appliesTo, String text) {
-    /** For words about nothing but the cause itself and its remedy. */
-    static Advice always(String text) {
-        return new Advice(_ -> true, text);
+    private final String text;
+
+    Advice(String text) {
+        this.text = text;
     }
 
-    static Advice with(Topic topic, String text) {
-        return new Advice(topic::isIn, text);
+    public String text() {
+        return text;
     }
 }

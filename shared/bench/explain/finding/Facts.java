@@ -18,6 +18,7 @@ public final class Facts {
     private final SequencedSet<Integer> events = new LinkedHashSet<>();
     private final SequencedSet<String> details = new LinkedHashSet<>();
     private Cause cause;
+    private Advice advice;
     private DecidingSteps steps = DecidingSteps.NONE;
     private Optional<Place> suspect = Optional.empty();
 
@@ -78,9 +79,20 @@ public final class Facts {
         return !details.isEmpty();
     }
 
+    /** Replaces any earlier cause, and withdraws its advice. */
     public Facts because(Cause pattern) {
         cause = pattern;
+        advice = null;
         return this;
+    }
+
+    public Facts advise(Advice repair) {
+        advice = repair;
+        return this;
+    }
+
+    public Facts adviseIf(boolean premise, Advice repair) {
+        return premise ? advise(repair) : this;
     }
 
     public boolean isBecause(Cause pattern) {
@@ -103,6 +115,7 @@ public final class Facts {
     public Finding toFinding(List<Integer> culprits) {
         return new Finding(
                 Optional.ofNullable(cause),
+                Optional.ofNullable(advice),
                 String.join(" ", sentences) + String.join("", details),
                 events.stream().limit(MAX_EVENTS).toList(),
                 culprits,

@@ -17,6 +17,7 @@ import sim.event.Place;
  */
 public record Finding(
         Optional<Cause> cause,
+        Optional<Advice> advice,
         String statement,
         List<Integer> events,
         List<Integer> culprits,
@@ -24,6 +25,6 @@ public record Finding(
         DecidingSteps steps) {
     /** Returns the same facts without a cause, and so without advice or a suspect. */
     public Finding withoutCause() {
-        return new Finding(Optional.empty(), statement, events, culprits, Optional.empty(), steps);
+        return new Finding(Optional.empty(), Optional.empty(), statement, events, culprits, Optional.empty(), steps);
     }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a reply to a client was made from: the tasks that worked on it, their requests to peers and stores, and the
@@ -126,6 +127,26 @@ final class BackwardSlice {
     /** Returns the last read of each key. A node may read again because it noticed that a read was stale. */
     Collection<StoreRead> storeReads() {
         return storeReads.values();
+    }
+
+    /**
+     * Like {@link #storeReads}, but a reply that was made without any rests on the last reads of other tasks: those of
+     * its author, or else of the nodes that sent it messages.
+     */
+    Collection<StoreRead> latestStoreReads() {
+        if (!storeReads.isEmpty()) {
+            return storeReads();
+        }
+        Stream<String> peers = memory.graph().messages().stream()
+                .filter(message -> message.dest().equals(author) && message.isBetweenNodes())
+                .map(TracedMessage::src);
+        Map<Cell, StoreRead> latest = new LinkedHashMap<>();
+        for (String node : Stream.concat(Stream.of(author), peers).distinct().toList()) {
+            memory.reads().reversed().stream()
+                    .filter(read -> read.time() < end() && read.request().src().equals(node))
+                    .forEach(read -> latest.putIfAbsent(read.cell(), read));
+        }
+        return latest.values();
     }
 
     /** Returns whether the slice read a cell. For a map in a field, that means some entry of the map. */

@@ -102,6 +102,7 @@ public final class BrokenInvariant {
         }
         return new Finding(
                 Optional.empty(),
+                Optional.empty(),
                 facts.toFinding(triggers).statement(),
                 events,
                 triggers,

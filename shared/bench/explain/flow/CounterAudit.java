@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.flow.Memory.Write;
@@ -48,7 +49,8 @@ final class CounterAudit {
         String ownAdds = node + "'s total of " + total + " is exactly the sum of its own clients' adds";
         if (inbox.isEmpty() && total == own && total != asked) {
             facts.say(ownAdds + ". No node or store sent " + node + " any message")
-                    .because(Cause.NOT_SENT);
+                    .because(Cause.NOT_SENT)
+                    .advise(Advice.FORWARD);
             facts.show(read.end());
             return true;
         }
@@ -99,7 +101,8 @@ final class CounterAudit {
                 + memory.graph().when(message.sent());
         if (wasResent) {
             facts.say(sent + ", the reply was lost, and " + message.src() + " sent the same again")
-                    .because(Cause.APPLIED_TWICE);
+                    .because(Cause.APPLIED_TWICE)
+                    .advise(Advice.IGNORE_REPEATS);
         } else {
             facts.say(sent + ", and " + FaultPhrases.dropClause(message.drop().orElseThrow()));
         }
@@ -126,14 +129,14 @@ final class CounterAudit {
                     && isBlind
                     && write.after().asLong(0) < write.before().asLong(0)) {
                 facts.say(memory.describe(write) + ", with a write that does not check the old value");
-                facts.because(Cause.OVERWRITTEN).show(write.event());
+                facts.because(Cause.OVERWRITTEN).advise(Advice.USE_CAS).show(write.event());
                 break;
             }
             if (stored > asked
                     && !isBlind
                     && request.filter(WrongValue::hasLostReply).isPresent()) {
                 facts.say(memory.describe(write) + ", but never got the reply");
-                facts.because(Cause.APPLIED_TWICE).show(write.event());
+                facts.because(Cause.APPLIED_TWICE).advise(Advice.IGNORE_REPEATS).show(write.event());
                 break;
             }
         }

@@ -1,6 +1,7 @@
 package bench.explain.flow;
 
 import bench.checker.AnomalyTrait;
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
@@ -71,7 +72,8 @@ public final class DataFlow {
             case Witness.Collision both -> wrong.explainCollision(both.what(), new BackwardSlice(memory, both.other()));
             case Witness.Miscomputed miscomputed -> wrong.explainComputation(miscomputed.observation());
             case Witness.WrongSum(var reply) -> {
-                if (!new CounterAudit(memory, read, facts).explain() && !wrong.reportStaleRead(read)) {
+                if (!new CounterAudit(memory, read, facts).explain()
+                        && !new StaleReads(memory, facts).reportAny(read.latestStoreReads())) {
                     wrong.explainComputation("");
                 }
             }
@@ -138,6 +140,7 @@ public final class DataFlow {
                 + error.body().path("code") + run.graph().where(error.sent()));
         facts.say("So the `poll` before it counts as failed, although " + commit.src() + " moved on past its messages");
         facts.because(Cause.REFUSED_COMMIT)
+                .advise(Advice.RETRY_COMMIT)
                 .show(error.sent())
                 .show(refused.poll().sent());
         read.showLastCalls(facts);

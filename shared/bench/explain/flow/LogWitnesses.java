@@ -128,7 +128,24 @@ final class LogWitnesses {
     }
 
     private Optional<Witness> missing(Placement send, TracedOperation poll) {
-        return Witnesses.of(run.graph(), send.operation(), key, send.message(), poll, Witness.Missing::new);
+        return belowShownOffset(send, poll)
+                .or(() -> Witnesses.of(run.graph(), send.operation(), key, send.message(), poll, Witness.Missing::new));
+    }
+
+    /** A poll cannot miss a message that was sent after it. What is wrong then is the message's offset. */
+    private Optional<Witness> belowShownOffset(Placement send, TracedOperation poll) {
+        Optional<TracedMessage> page =
+                poll.reply().filter(reply -> reply.sent() < send.operation().invoked());
+        Optional<TracedMessage> ack = send.operation().reply();
+        return polls.stream()
+                .filter(shown -> shown.operation() == poll && shown.offset() > send.offset())
+                .filter(_ -> page.isPresent() && ack.isPresent())
+                .findFirst()
+                .map(shown -> ack.get().src() + " gave out offset " + send.offset() + " "
+                        + run.graph().when(ack.get().sent()) + ", after " + poll.server() + " had shown offset "
+                        + shown.offset() + " to " + page.get().dest() + " "
+                        + run.graph().when(page.get().sent()))
+                .map(observation -> new Witness.Miscomputed(observation, ack.get()));
     }
 
     /** The witness is the last poll that asked for a range with the message in it. */

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import node.Json;
 import sim.event.Event;
 import tools.jackson.core.JacksonException;
@@ -90,6 +91,15 @@ final class Memory {
 
     List<StoreRead> reads() {
         return reads;
+    }
+
+    /** Returns whether a node synced its disk or wrote to a store between two events. */
+    boolean mayHaveSaved(String node, int after, int before) {
+        Stream<Integer> toStores =
+                writes.stream().filter(write -> write.cell().isInStore()).map(Write::event);
+        return Stream.concat(graph.idsOf(Event.Synced.class).boxed(), toStores)
+                .anyMatch(
+                        id -> after < id && id < before && graph.endpointOf(id).equals(Optional.of(node)));
     }
 
     /** Returns {@code n0 changed `sum` from 10 to 20 in a background task}. */

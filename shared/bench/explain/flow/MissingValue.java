@@ -1,6 +1,7 @@
 package bench.explain.flow;
 
 import bench.checker.Evidence;
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
@@ -43,7 +44,7 @@ record MissingValue(
         } else if (late.isPresent()) {
             Write gain = late.get().gain();
             facts.say(gain.node() + " stored " + value + " in " + gain.cell() + " "
-                    + memory.graph().when(gain.time()) + tooLate());
+                    + memory.graph().when(gain.time()) + tooLate(gain.time()));
             read.storeReads().stream()
                     .filter(each -> each.cell().equals(gain.cell()))
                     .forEach(each -> whyNot().ifPresent(whyNot -> whyNot.awaited(each.request())));
@@ -80,8 +81,8 @@ record MissingValue(
         return new Why(memory.graph(), facts);
     }
 
-    private String tooLate() {
-        return ", but " + read.reply().src() + " had already begun "
+    private String tooLate(int event) {
+        return ", but " + read.reply().src() + (event > read.end() ? " had already replied to " : " had already begun ")
                 + Words.name(read.reply().request().orElseThrow());
     }
 
@@ -90,7 +91,9 @@ record MissingValue(
                         + memory.graph().where(attempt.sent()) + ", but the store never held it")
                 .show(attempt.sent());
         if (value.request().replies().stream().anyMatch(reply -> !reply.isError())) {
-            facts.say(Words.name(value.request()) + " was acknowledged anyway").because(Cause.WRONG_OUTCOME);
+            facts.say(Words.name(value.request()) + " was acknowledged anyway")
+                    .because(Cause.WRONG_OUTCOME)
+                    .advise(Advice.ACKNOWLEDGE_LATER);
         }
     }
 
@@ -100,16 +103,20 @@ record MissingValue(
             return; // The field belongs to given code, such as Raft's log.
         }
         String stored = holding.gain().node() + " stored " + value + " in " + cell;
-        Optional<StoreRead> stale = read.storeReads().stream()
-                .filter(each -> each.isStale() && (each.cell().equals(cell) || !read.reads(cell)))
+        Optional<StoreRead> stale = read.latestStoreReads().stream()
+                .filter(each -> each.isStale() && each.time() > holding.gain().time())
+                .filter(each -> each.cell().equals(cell)
+                        ? value.countIn(cell, each.returned()) == 0
+                        : read.reads(each.cell()) && !read.reads(cell))
                 .findFirst();
         if (holding.end() < read.timeOfRead(cell) && holding.crash().isPresent()) {
             facts.say(stored + " and lost it when it crashed " + memory.graph().when(holding.end()));
             facts.because(Cause.LOST_IN_RESTART).show(holding.gain().event()).show(holding.end());
+            adviseToSave(cell.owner(), holding.end());
         } else if (holding.end() < read.timeOfRead(cell)) {
             overwritten(stored, holding.gain(), holding.removal().orElseThrow());
         } else if (stale.isPresent()) {
-            new WrongValue(memory, read, facts).reportStale(stale.get());
+            new StaleReads(memory, facts).report(stale.get());
         } else {
             facts.say(stored + ", but " + Words.reply(read.reply()));
             if (!read.reads(cell) && read.isComplete()) {
@@ -129,8 +136,23 @@ record MissingValue(
         facts.show(holding.gain().event());
     }
 
+    private void adviseToSave(String node, int crash) {
+        boolean isSaved = memory.mayHaveSaved(node, value.request().sent(), crash);
+        facts.adviseIf(!isSaved && trail.carriers().isEmpty(), Advice.SAVE_FIRST);
+    }
+
     private void notRead(Write gain) {
         Cell cell = gain.cell();
+        Optional<StoreRead> refresh = read.latestStoreReads().stream()
+                .filter(each -> each.cell().equals(cell))
+                .findFirst();
+        if (refresh.isPresent()) {
+            TracedMessage request = refresh.get().request();
+            facts.say(request.src() + " had last read that key "
+                    + memory.graph().when(request.sent()) + memory.graph().where(request.sent()));
+            facts.show(request.sent());
+            return;
+        }
         facts.say("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
         Collection<StoreRead> others = read.storeReads();
         if (!cell.isInStore() || others.isEmpty()) {
@@ -182,9 +204,33 @@ record MissingValue(
         }
         facts.say(stored + ". Then " + memory.describe(removal)).show(removal.event());
         if (isGoneFromNode && !isRegister) {
-            facts.because(Cause.OVERWRITTEN);
+            boolean isLowerCommit = value.request().type().equals("commit_offsets")
+                    && removal.after().asLong(Long.MAX_VALUE) < value.number();
+            facts.because(Cause.OVERWRITTEN).adviseIf(isLowerCommit, Advice.KEEP_HIGHEST_COMMIT);
         }
+        facts.show(value.request().sent());
+        memory.graph()
+                .taskOf(removal.event())
+                .flatMap(TracedTask::message)
+                .ifPresent(cause -> facts.show(cause.sent()));
+        staleReadBehind(removal).ifPresent(stale -> {
+            new StaleReads(memory, facts).describe(stale);
+            facts.advise(Advice.USE_CAS);
+        });
         why().changed(removal.event());
+    }
+
+    /** Returns the stale read of a key after which the same task wrote that key without cas. */
+    private Optional<StoreRead> staleReadBehind(Write write) {
+        return memory.graph()
+                .messageOf(write.event())
+                .filter(request -> request.type().equals("write"))
+                .flatMap(TracedMessage::sender)
+                .flatMap(task -> memory.reads().reversed().stream()
+                        .filter(each -> each.cell().equals(write.cell()) && each.time() < write.event())
+                        .filter(each -> task.caused(each.request()))
+                        .findFirst())
+                .filter(StoreRead::isStale);
     }
 
     private boolean isChangedByReader(Cell cell) {
@@ -217,10 +263,11 @@ record MissingValue(
                 && memory.graph().trace().looksIntoNodes();
         // A process may have read its state at any time before it replied.
         if (first.start() > (memory.graph().trace().isFromWire() ? read.end() : read.startAt(node))) {
-            facts.say(received + tooLate()).show(read.end());
+            facts.say(received + tooLate(first.start())).show(read.end());
         } else if (crash.isPresent()) {
             facts.say(received + " and crashed " + memory.graph().when(crash.get()) + ". No message brought it back");
             facts.because(Cause.LOST_IN_RESTART).show(crash.get());
+            adviseToSave(node, crash.get());
         } else if (overwrite.isPresent() && !isNeverStored) {
             facts.say(received + ", then " + arrival(instead.orElseThrow(), overwrite.get()));
             facts.say("Later " + Words.reply(read.reply())).show(overwrite.get().start());

@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
@@ -28,7 +29,9 @@ final class RefusedText {
             facts.say(Words.reply(refusal)
                     + new Reasons(graph).placeOf(refusal).map(graph::where).orElse(""));
             facts.say("That error is definite, but " + Words.quote(valueOf(writer)) + " took effect");
-            facts.because(Cause.WRONG_OUTCOME).show(refusal.sent());
+            facts.because(Cause.WRONG_OUTCOME)
+                    .advise(Advice.REFUSE_ONLY_IF_CERTAIN)
+                    .show(refusal.sent());
         });
         return refused.isPresent();
     }

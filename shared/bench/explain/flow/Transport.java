@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
@@ -12,8 +13,10 @@ import bench.explain.graph.Words;
 import bench.explain.why.Why;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,20 +53,40 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
 
     /** Reports the most specific cause that is known. */
     private void reportCause(String sender, List<TracedMessage> sent, int lastMove) {
-        boolean hasEnded = reportEnd(sender);
-        if (hasEnded) {
+        boolean isReported = reportUnusedContact(lastMove) || reportEnd(sender);
+        if (isReported) {
             return;
         }
         if (!sent.isEmpty()) {
-            generalCause(sent).ifPresent(facts::because);
+            notResent(sent);
         }
         Optional<TracedTask> arrival = trail.arrivalsAt(sender).stream().findFirst();
         boolean isExplained = value.whyNot(memory.graph(), facts)
                 .map(whyNot -> whyNot.sent(sender, arrival, target, lastMove, end))
                 .orElse(false);
-        if (!isExplained) {
-            generalCause(sent).ifPresent(facts::because);
+        if (!isExplained && sent.isEmpty()) {
+            notSent();
         }
+    }
+
+    /**
+     * Asks why a node with the value did not send it on the target's last message of some type, such as a digest. The
+     * handler of an update is left out, because it is right not to forward a duplicate.
+     */
+    private boolean reportUnusedContact(int after) {
+        Set<String> updates = carrierTypes();
+        Map<String, TracedTask> handlers = new TreeMap<>();
+        for (TracedTask task : memory.graph().tasks()) {
+            task.message()
+                    .filter(message -> message.src().equals(target) && message.isBetweenNodes() && !message.isReply())
+                    .filter(message -> !updates.contains(message.type()) && after < task.start() && task.start() < end)
+                    .filter(_ ->
+                            trail.holdingsAt(task.node()).stream().anyMatch(held -> held.covers(task.start(), end)))
+                    .ifPresent(message -> handlers.put(message.dest() + message.type(), task));
+        }
+        return value.whyNot(memory.graph(), facts)
+                .map(whyNot -> handlers.values().stream().anyMatch(whyNot::sentBack))
+                .orElse(false);
     }
 
     private void dropped(List<TracedMessage> sent) {
@@ -101,7 +124,12 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         String request = target + "'s " + Words.quote(query.text());
         facts.say(query.dest() + " had " + value + ", but left it out of its reply to " + request
                 + " and of all later replies");
-        value.whyNot(memory.graph(), facts).ifPresent(whyNot -> whyNot.returned(query.deliveries()));
+        value.whyNot(memory.graph(), facts).ifPresent(whyNot -> {
+            boolean isExplained = whyNot.returned(query.deliveries());
+            if (!isExplained) {
+                whyNot.sentBack(query.deliveries().getFirst());
+            }
+        });
         facts.show(query.replies().getFirst().sent()).show(query.sent());
     }
 
@@ -113,18 +141,29 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 + notContained("message", request.sent()));
     }
 
-    /** Returns the cause if nothing more specific is known. A node that sent the target something else has tried. */
-    private Optional<Cause> generalCause(List<TracedMessage> sent) {
-        if (!sent.isEmpty()) {
-            return Optional.of(Cause.NOT_RESENT)
-                    .filter(_ -> sent.getLast().rejection().isEmpty());
+    /** A node cannot resend a reply. */
+    private void notResent(List<TracedMessage> sent) {
+        TracedMessage last = sent.getLast();
+        boolean hasRetried =
+                sent.stream().anyMatch(copy -> copy != last && copy.src().equals(last.src()));
+        if (last.rejection().isEmpty()) {
+            facts.because(Cause.NOT_RESENT);
+            facts.adviseIf(!last.isReply() && last.sent() < end, hasRetried ? Advice.KEEP_RESENDING : Advice.RESEND);
         }
+    }
+
+    /** A node that sent the target something else, or whose task threw, may have tried to send the value. */
+    private void notSent() {
         int start = value.request().sent();
         boolean reachedOthers = !trail.carriers().isEmpty() && !isUncertain(start);
         boolean isSilent = messagesToTarget(start).findAny().isEmpty();
         boolean noneDropped =
                 trail.carriers().stream().allMatch(copy -> copy.drop().isEmpty());
-        return Optional.of(Cause.NOT_SENT).filter(_ -> noneDropped && (isSilent || reachedOthers));
+        if (noneDropped && (isSilent || reachedOthers)) {
+            boolean hasThrown =
+                    memory.graph().idsOf(Event.Threw.class).findAny().isPresent();
+            facts.because(Cause.NOT_SENT).adviseIf(isSilent && !hasThrown, Advice.FORWARD);
+        }
     }
 
     /** Says that no message had the value, but more cautiously if one had a number that may be the value. */
@@ -135,9 +174,12 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 : "no " + messages + " contained it";
     }
 
+    private Set<String> carrierTypes() {
+        return trail.carriers().stream().map(TracedMessage::type).collect(Collectors.toSet());
+    }
+
     private boolean isUncertain(int after) {
-        Set<String> understood =
-                trail.carriers().stream().map(TracedMessage::type).collect(Collectors.toSet());
+        Set<String> understood = carrierTypes();
         return messagesToTarget(after).anyMatch(other -> !understood.contains(other.type()) && value.mayBeIn(other));
     }
 
@@ -167,6 +209,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         boolean isRace = holding.crash().isEmpty() && why.raced(holding.end());
         if (holding.crash().isPresent()) {
             facts.say(sender + " crashed " + memory.graph().when(holding.end())).because(Cause.LOST_IN_RESTART);
+            facts.adviseIf(!memory.mayHaveSaved(sender, value.request().sent(), holding.end()), Advice.SAVE_FIRST);
         } else if (!isRace) {
             List<Holding> together = ended.stream()
                     .filter(other -> isSameLineOfTask(other.end(), holding.end()))
@@ -176,6 +219,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                             + memory.graph().where(holding.end()) + ", " + memory.during(holding.end()));
             boolean isStillHeld = holdings.stream().anyMatch(other -> other.covers(end, end));
             facts.because(isStillHeld ? Cause.FORGOTTEN : Cause.OVERWRITTEN);
+            facts.adviseIf(isStillHeld, Advice.KEEP_UNTIL_ACKNOWLEDGED);
             boolean wasNotPutBack = memory.graph()
                     .taskOf(holding.end())
                     .flatMap(task -> value.whyNot(memory.graph(), facts).map(whyNot -> whyNot.kept(task)))

@@ -1,5 +1,6 @@
 package bench.explain.flow;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
@@ -31,13 +32,16 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
                 .findFirst();
         if (refusal.isPresent()) {
             facts.say(Words.reply(refusal.get()) + ", but " + value + " took effect")
-                    .because(Cause.WRONG_OUTCOME);
+                    .because(Cause.WRONG_OUTCOME)
+                    .advise(Advice.REFUSE_ONLY_IF_CERTAIN);
             sources.forEach(holding -> facts.show(holding.gain().event()));
             facts.show(refusal.get().sent());
             new BackwardSlice(memory, refusal.get()).showLastCalls(facts);
         } else if (repeat.isPresent()) {
             facts.say(memory.describe(repeat.get()) + ", although it already included " + value);
-            facts.because(Cause.APPLIED_TWICE).show(repeat.get().event());
+            facts.because(Cause.APPLIED_TWICE)
+                    .advise(Advice.IGNORE_REPEATS)
+                    .show(repeat.get().event());
             showRetry(trail, repeat.get());
         } else if (sources.stream().map(Holding::cell).distinct().count() > 1) {
             facts.say(Words.reply(read.reply()) + " after reading "
@@ -81,9 +85,11 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
             facts.say(node + " gave out " + what + ", crashed " + memory.graph().when(crash.get())
                     + ", and gave it out again after the restart");
             facts.because(Cause.LOST_IN_RESTART).show(read.end()).show(crash.get());
+            facts.adviseIf(!memory.mayHaveSaved(node, 0, earlier.end()), Advice.SAVE_FIRST);
         } else if (!isSameNode && areLocal) {
             facts.say(nodes + " each chose " + what + " locally");
-            facts.because(Cause.UNCOORDINATED);
+            boolean isOffset = read.reply().type().equals("send_ok");
+            facts.because(Cause.UNCOORDINATED).advise(isOffset ? Advice.AGREE_ON_OWNER : Advice.DISTINGUISH_IDS);
         } else if (!reportStaleRead(read) && !reportStaleRead(earlier)) {
             explainComputation(nodes + (isSameNode ? " gave out " + what + " twice" : " both gave out " + what));
         }
@@ -106,20 +112,7 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
     }
 
     /** Returns whether a store gave the slice an old value. */
-    boolean reportStaleRead(BackwardSlice slice) {
-        Optional<StoreRead> stale =
-                slice.storeReads().stream().filter(StoreRead::isStale).findFirst();
-        stale.ifPresent(this::reportStale);
-        return stale.isPresent();
-    }
-
-    void reportStale(StoreRead stale) {
-        Write latest = stale.latest().orElseThrow();
-        facts.say(stale.request().src() + "'s read of " + stale.cell().owner() + " returned "
-                + Memory.content(stale.returned())
-                + " when key " + Words.quote(stale.cell().name()) + " held " + Memory.content(latest.after())
-                + ", which " + latest.node() + " had written " + memory.graph().when(latest.time()));
-        facts.because(Cause.STALE_READ).show(stale.request().sent()).show(latest.event());
-        facts.blame(stale.request().place());
+    private boolean reportStaleRead(BackwardSlice slice) {
+        return new StaleReads(memory, facts).reportAny(slice.storeReads());
     }
 }

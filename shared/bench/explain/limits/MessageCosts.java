@@ -3,6 +3,7 @@ package bench.explain.limits;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Cost;
 import bench.explain.finding.Facts;
@@ -78,10 +79,20 @@ final class MessageCosts {
         List<String> shares = new ArrayList<>();
         effects.forEach((effect, count) -> shares.add(perOperation(count) + " " + effect));
         String total = perOperation(all.size());
-        return withExample(opening + " " + total + " messages per operation, " + Phrases.list(shares));
+        var facts = new Facts(graph).because(Cause.EXCESS_MESSAGES);
+        if (spread.isComplete()) {
+            long sends = all.stream()
+                    .filter(message -> spread.countIn(message) > 0)
+                    .map(MessageCosts::content)
+                    .distinct()
+                    .count();
+            facts.adviseIf(all.stream().allMatch(message -> spread.countIn(message) <= 1), Advice.BATCH);
+            facts.adviseIf(sends > 2L * informative.size(), Advice.USE_FEWER_LINKS);
+        }
+        return withExample(opening + " " + total + " messages per operation, " + Phrases.list(shares), spread, facts);
     }
 
-    private Finding withExample(String breakdown) {
+    private Finding withExample(String breakdown, ValueSpread spread, Facts facts) {
         TracedMessage typical = typical(all);
         TracedMessage example = typical.request().orElse(typical);
         var copies = all.stream()
@@ -99,9 +110,11 @@ final class MessageCosts {
         if (response.isPresent()) {
             long nanos = graph.nanos(response.get().start()) - graph.nanos(first.sent());
             statement += "; the response to the first arrived after " + Phrases.time(nanos);
+            boolean isImpatient = copies.getLast().sent() < response.get().start();
+            facts.adviseIf(
+                    spread.countIn(first) > 0, isImpatient ? Advice.WAIT_FOR_RESPONSE : Advice.SEND_ONLY_CHANGES);
         }
-        var facts = new Facts(graph).say(statement).because(Cause.EXCESS_MESSAGES);
-        facts.show(example.sent()).show(first.sent());
+        facts.say(statement).show(example.sent()).show(first.sent());
         return facts.toFinding(List.of(first.sent(), example.sent()));
     }
 

@@ -83,6 +83,10 @@ final class ValueSpread {
         return known.computeIfAbsent(node, _ -> new BitSet());
     }
 
+    int countIn(TracedMessage message) {
+        return values(message).cardinality();
+    }
+
     /** Returns the event that first delivered a value to a node. */
     Optional<Integer> firstArrival(String node, int value) {
         return Optional.ofNullable(firstArrivals.get(new Arrival(node, value)));

@@ -2,8 +2,10 @@ package bench.explain.waits;
 
 import static bench.explain.graph.Words.name;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
+import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
@@ -129,7 +131,13 @@ final class RequestChain {
             String fact = subject + " made " + failed.size() + " requests that failed, the last";
             waitStarts.add(failed.getLast().request().sent());
             facts.link(failed.getLast().request().sent(), fact, "");
-            facts.because(Cause.ENDLESS_WAIT);
+            boolean isFutile = failed.stream()
+                    .map(Call::request)
+                    .allMatch(request -> Endpoints.isService(request.dest())
+                            && request.rejection().isPresent()
+                            && request.text().equals(failed.getLast().request().text())
+                            && request.type().equals("cas"));
+            facts.because(Cause.ENDLESS_WAIT).adviseIf(isFutile, Advice.CHANGE_RETRY);
             follow(failed.getLast());
         } else {
             waitStarts.add(longest.start());

@@ -1,5 +1,6 @@
 package bench.explain.why;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
@@ -35,7 +36,7 @@ record LateTimers(EventGraph graph, Predicate<TracedTask> hadValue, Facts facts)
                             + delay.map(step -> ", from " + StepWords.withValues(step) + new StepWords(graph).at(step))
                                     .orElse("")
                             + ", which had not fired by the read " + graph.when(before));
-            facts.because(Cause.LATE_TIMER);
+            facts.because(Cause.LATE_TIMER).advise(Advice.SHORTEN_TIMER);
         });
         return pending.isPresent();
     }

@@ -1,5 +1,6 @@
 package bench.explain.why;
 
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
@@ -106,6 +107,7 @@ record Race(Step before, Step intruder, Step after) {
                 .forEach(facts::show);
         if (!isInStore || after.isChange()) {
             facts.because(isInStore ? Cause.INTERLEAVED_IN_STORE : Cause.INTERLEAVED);
+            facts.advise(isInStore ? Advice.USE_CAS : Advice.FINISH_BEFORE_WAIT);
         }
     }
 }

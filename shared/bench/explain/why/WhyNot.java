@@ -187,6 +187,20 @@ public final class WhyNot {
                 || new LateTimers(graph, this::hadValue, facts).report(sender, after, before);
     }
 
+    /** Looks at a handler on a node that had the value, for a message from a node that lacked it. */
+    public boolean sentBack(TracedTask handler) {
+        TracedMessage message = handler.message().orElseThrow();
+        Stream<Omission> fromReply =
+                omissions(handler, fieldsWithValue(handler.node())::contains).filter(_ -> message.expectsReply());
+        boolean isExplained = report(Stream.concat(nearValue(handler, Omission.SENDS), fromReply));
+        if (isExplained) {
+            facts.say(handler.node() + " had " + value + " when it received " + message.src() + "'s "
+                    + Words.quote(message.text()) + " " + graph.when(handler.start()));
+            facts.show(message.sent());
+        }
+        return isExplained;
+    }
+
     /** Whether the branch chose to keep the value, as the owner of a key does. */
     private static boolean storedInstead(Omission omission) {
         return omission.step()
@@ -213,8 +227,18 @@ public final class WhyNot {
         if (hadValue(task)) {
             return omissions(task, wanted);
         }
-        Set<String> fields = fieldsWithValue.computeIfAbsent(
-                task.node(),
+        Set<String> fields = fieldsWithValue(task.node());
+        return omissions(task, wanted)
+                .filter(each -> each.step()
+                        .fork()
+                        .flatMap(fork -> fork.skippedUse(fields::contains))
+                        .isPresent())
+                .sorted(Comparator.comparing(each -> nearInputs(each).noneMatch(this::isFromSameTask)));
+    }
+
+    private Set<String> fieldsWithValue(String owner) {
+        return fieldsWithValue.computeIfAbsent(
+                owner,
                 node -> recording.steps().stream()
                         .filter(step -> step.is(Kind.WRITE)
                                 && step.touchesState()
@@ -222,12 +246,6 @@ public final class WhyNot {
                                 && taint.isIn(step))
                         .map(WhyNot::variableOf)
                         .collect(Collectors.toSet()));
-        return omissions(task, wanted)
-                .filter(each -> each.step()
-                        .fork()
-                        .flatMap(fork -> fork.skippedUse(fields::contains))
-                        .isPresent())
-                .sorted(Comparator.comparing(each -> nearInputs(each).noneMatch(this::isFromSameTask)));
     }
 
     /** Whether a step read something that a task wrote when it had the value, such as an index. */
