@@ -29,21 +29,21 @@ final class LogNode extends BaseLogNode {
         }));
         on(Send.class, m -> {
             clock = (clock / nodes().size() + 1) * nodes().size() + nodes().indexOf(id());
-            messages(m.key()).put(clock, m.msg()); // blamed
+            messages(m.key()).put(clock, m.msg());
             return new SendOk(clock);
         });
         on(Fetch.class, m -> {
             clock = Math.max(clock, m.clock());
             var news = new HashMap<String, Map<Long, JsonNode>>();
             logs.forEach((key, log) -> news.put(key, log.tailMap(m.after(), false)));
-            return new News(news, clock + nodes().size());
+            return new News(news, clock + nodes().size()); // blamed
         });
         on(Poll.class, m -> poll(m.offsets()));
         ignoreCommits();
     }
 
     private void fetch(String peer) {
-        var news = rpc(peer, new Fetch(promises.get(peer), clock)); // blamed
+        var news = rpc(peer, new Fetch(promises.get(peer), clock));
         news.logs().forEach((key, log) -> messages(key).putAll(log));
         promises.put(peer, news.promise());
     }

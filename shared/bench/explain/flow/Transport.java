@@ -13,10 +13,8 @@ import bench.explain.graph.Words;
 import bench.explain.why.Why;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -70,22 +68,19 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     }
 
     /**
-     * Asks why a node with the value did not send it on the target's last message of some type, such as a digest. The
+     * Asks why a node with the value did not send it when the target sent it a message, such as a digest. The
      * handler of an update is left out, because it is right not to forward a duplicate.
      */
     private boolean reportUnusedContact(int after) {
         Set<String> updates = carrierTypes();
-        Map<String, TracedTask> handlers = new TreeMap<>();
-        for (TracedTask task : memory.graph().tasks()) {
-            task.message()
-                    .filter(message -> message.src().equals(target) && message.isBetweenNodes() && !message.isReply())
-                    .filter(message -> !updates.contains(message.type()) && after < task.start() && task.start() < end)
-                    .filter(_ ->
-                            trail.holdingsAt(task.node()).stream().anyMatch(held -> held.covers(task.start(), end)))
-                    .ifPresent(message -> handlers.put(message.dest() + message.type(), task));
-        }
+        Stream<TracedTask> handlers = memory.graph().messages().stream()
+                .filter(message -> message.src().equals(target) && message.isBetweenNodes() && !message.isReply())
+                .filter(message -> !updates.contains(message.type()) && after < message.sent() && message.sent() < end)
+                .flatMap(message -> message.deliveries().stream())
+                .filter(task ->
+                        trail.holdingsAt(task.node()).stream().anyMatch(held -> held.covers(task.start(), end)));
         return value.whyNot(memory.graph(), facts)
-                .map(whyNot -> handlers.values().stream().anyMatch(whyNot::sentBack))
+                .map(whyNot -> handlers.anyMatch(whyNot::sentBack))
                 .orElse(false);
     }
 

@@ -2,6 +2,7 @@ package bench.explain.why;
 
 import bench.checker.Evidence;
 import bench.explain.finding.Facts;
+import bench.explain.graph.Bodies;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
@@ -190,9 +191,12 @@ public final class WhyNot {
     /** Looks at a handler on a node that had the value, for a message from a node that lacked it. */
     public boolean sentBack(TracedTask handler) {
         TracedMessage message = handler.message().orElseThrow();
-        Stream<Omission> fromReply =
-                omissions(handler, fieldsWithValue(handler.node())::contains).filter(_ -> message.expectsReply());
-        boolean isExplained = report(Stream.concat(nearValue(handler, Omission.SENDS), fromReply));
+        Stream<Omission> fromReply = omissions(handler, fieldsWithValue(handler.node())::contains)
+                .filter(_ -> message.replies().stream()
+                        .anyMatch(reply -> !Bodies.payload(reply.body()).isEmpty()));
+        boolean isExplained = report(Stream.concat(nearValue(handler, Omission.SENDS), fromReply)
+                .filter(each -> !storedInstead(each) && nearInputs(each).anyMatch(Step::touchesState))
+                .filter(each -> !wasMadeUpFor(each)));
         if (isExplained) {
             facts.say(handler.node() + " had " + value + " when it received " + message.src() + "'s "
                     + Words.quote(message.text()) + " " + graph.when(handler.start()));
