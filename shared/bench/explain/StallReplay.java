@@ -8,13 +8,10 @@ import bench.explain.waits.Stall;
 import bench.history.History;
 import bench.history.Operation;
 import bench.run.Failure;
+import bench.run.FloodOnset;
 import bench.run.Symptom;
 import bench.slice.Recording;
 import bench.source.SourceProblem;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import node.Loop;
 import sim.event.Event;
@@ -30,23 +27,21 @@ final class StallReplay {
     /** A loop is found from messages. Only the report shows states. */
     private static final long MAX_STATE_VALUES = 1_000_000;
 
-    /** A node that keeps sending {@link Stall#FLOOD_MESSAGES} in this time will be stopped for flooding. */
-    private static final long FLOOD_NANOS = 200_000_000;
-
     /** A handler may give up this long after its client has. */
     private static final long LATE_REPLY_NANOS = 2_000_000_000L;
 
     private final Trace trace = new Trace(MAX_STATE_VALUES);
     private final Optional<Operation<?>> witness;
-    private final Map<String, Deque<Long>> recentSendTimes = new HashMap<>();
+    private final FloodOnset flood;
     private Recording recording;
     private Loop loop;
     private long endNanos = Long.MAX_VALUE;
     private boolean isNearEnd;
     private int messagesInFlood;
 
-    private StallReplay(Optional<Operation<?>> witness) {
+    private StallReplay(Optional<Operation<?>> witness, FloodOnset flood) {
         this.witness = witness;
+        this.flood = flood;
     }
 
     /** Returns the traced run, or nothing if the failure is not a stall. */
@@ -57,7 +52,7 @@ final class StallReplay {
         if (witness.isEmpty() && !Symptom.isFlood(anomaly)) {
             return Optional.empty();
         }
-        return new StallReplay(witness)
+        return new StallReplay(witness, new FloodOnset(failure.outcome().history()))
                 .run(failure, replays)
                 .map(graph -> new FailedRun(anomaly, graph, Optional.empty()));
     }
@@ -92,23 +87,16 @@ final class StallReplay {
     }
 
     private void awaitFlood(Event event) {
-        if (!(event instanceof Event.Sent sent)) {
-            return;
-        }
-        if (isNearEnd) {
+        if (!isNearEnd) {
+            boolean hasBegun = flood.observe(event);
+            if (hasBegun) {
+                approachEnd();
+            }
+        } else if (event instanceof Event.Sent) {
             messagesInFlood++;
             if (messagesInFlood == Stall.FLOOD_MESSAGES) {
                 loop.close();
             }
-            return;
-        }
-        Deque<Long> times = recentSendTimes.computeIfAbsent(sent.content().src(), _ -> new ArrayDeque<>());
-        times.add(sent.timeNanos());
-        while (times.getFirst() < sent.timeNanos() - FLOOD_NANOS) {
-            times.removeFirst();
-        }
-        if (times.size() >= Stall.FLOOD_MESSAGES) {
-            approachEnd();
         }
     }
 

@@ -33,7 +33,7 @@ final class RunKinds {
     static final List<RunKind> OF_EVERY_STAGE = List.of(
             new RunKind(Size.SMALL, 99, 0, 1, Proof.SHORT_RUN, new Fixed("--time-limit 2")),
             new RunKind(
-                    Size.SMALL_AND_TUNED, 100, 1, 0, Proof.SERVICE, new Fixed("--rate 20 --time-limit 2 --nemesis=")),
+                    Size.SMALL_AND_TUNED, 100, 1, 0, Proof.SERVICE, RunKinds::serviceRun),
             new RunKind(Size.SMALL, 1, SMALL, 0, Proof.SAFETY, new SmallRuns()));
 
     /** Requests come faster than a node gets a reply from a service, and each seed has 20 more of them. */
@@ -102,6 +102,15 @@ final class RunKinds {
                 new RunKind(Size.EXTRA, 101, 1, 0, Proof.EVERYTHING, new Fixed(longRun)),
                 new RunKind(
                         Size.EXTRA, 102, 2, 0, Proof.SHORT_RUN, new Fixed("--rate 0.5 --time-limit 20 --nemesis=")));
+    }
+
+    /**
+     * A request that never succeeds is often retried without a pause. With a latency, such a loop makes hundreds of
+     * turns before the run ends, and not tens of thousands. An official run confirms the finding without that latency.
+     */
+    private static RunOptions serviceRun(long seed, RunOptions given, List<Trial> official) {
+        RunOptions options = given.with("--rate 20 --time-limit 2 --nemesis=");
+        return official.getFirst().options().latencyMillis() > 0 ? options : options.with("--latency 10");
     }
 
     private static List<RunKind> counterRaces(long firstSeed, Proof proof, String clients) {
