@@ -48,6 +48,8 @@ final class Engines {
     private static Engine withStrictness(Engine engine, Trial trial) {
         if (trial.strictness() == Strictness.OFFICIAL) {
             engine.muting().enable();
+        } else {
+            engine.retryLoops().enable();
         }
         return engine;
     }

@@ -77,7 +77,8 @@ public final class FloodOnset {
     }
 
     private boolean countRepetition(Event.Sent sent) {
-        Optional<Integer> operation = Optional.ofNullable(operationByClient.get(sent.content().src()))
+        Optional<Integer> operation = Optional.ofNullable(
+                        operationByClient.get(sent.content().src()))
                 .or(() -> sent.task().map(operationByTask::get))
                 .filter(unsuccessfulOperations::contains);
         if (operation.isEmpty()) {

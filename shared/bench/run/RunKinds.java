@@ -32,8 +32,7 @@ final class RunKinds {
     /** A program gets one short run in place of the many small ones, which take too long in real time. */
     static final List<RunKind> OF_EVERY_STAGE = List.of(
             new RunKind(Size.SMALL, 99, 0, 1, Proof.SHORT_RUN, new Fixed("--time-limit 2")),
-            new RunKind(
-                    Size.SMALL_AND_TUNED, 100, 1, 0, Proof.SERVICE, RunKinds::serviceRun),
+            new RunKind(Size.SMALL_AND_TUNED, 100, 1, 0, Proof.SERVICE, RunKinds::serviceRun),
             new RunKind(Size.SMALL, 1, SMALL, 0, Proof.SAFETY, new SmallRuns()));
 
     /** Requests come faster than a node gets a reply from a service, and each seed has 20 more of them. */

@@ -60,6 +60,7 @@ public final class Engine {
     private final Network network;
     private final Clients clients;
     private final RunawayLimits limits;
+    private final RetryLoops retryLoops;
     private final Incidents incidents = new Incidents();
     private final Muting muting = new Muting(incidents);
     private final Agreements agreements = new Agreements();
@@ -88,6 +89,7 @@ public final class Engine {
         this.network = new Network(this, transport);
         this.clients = new Clients(this, config.clientsCountFromOne());
         this.limits = new RunawayLimits(loop, nodeIds.size(), config.expectedOperations());
+        this.retryLoops = new RetryLoops(loop::nanoTime, faults.log());
         recorder.keepTimeBy(loop::nanoTime);
         for (String id : Services.IDS) {
             Service service = config.hasLinearizableStores()
@@ -333,6 +335,10 @@ public final class Engine {
 
     public Hints hints() {
         return hints;
+    }
+
+    public RetryLoops retryLoops() {
+        return retryLoops;
     }
 
     RunawayLimits limits() {

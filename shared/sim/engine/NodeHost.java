@@ -90,11 +90,14 @@ final class NodeHost extends Host {
 
     @Override
     void handle(Envelope envelope) {
-        engine.observer().run(id, Optional.of(envelope), () -> handle(envelope.message()));
+        engine.observer().run(id, Optional.of(envelope), () -> runHandler(envelope));
     }
 
-    private void handle(Message message) {
-        if (!Envelope.isClient(message.src()) && isRequest(message)) {
+    private void runHandler(Envelope envelope) {
+        Message message = envelope.message();
+        if (Envelope.isClient(message.src())) {
+            engine.retryLoops().run(envelope, () -> node.receive(message));
+        } else if (isRequest(message)) {
             waitingHandlers.run(() -> node.receive(message), loop().nanoTime());
         } else {
             node.receive(message);
@@ -103,6 +106,7 @@ final class NodeHost extends Host {
 
     @Override
     void sending(Message message) {
+        engine.retryLoops().check(message);
         if (isRequest(message) && engine.nodeIds().contains(message.dest())) {
             engine.limits().checkForwarding(waitingHandlers, message);
         }

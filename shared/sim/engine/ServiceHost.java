@@ -14,6 +14,7 @@ record ServiceHost(Engine engine, String id, Service service) implements Endpoin
         Optional<Message> reply = service.answer(request);
         engine.recorder().served(id, () -> service.stateAfter(request.body()));
         if (reply.isPresent()) {
+            engine.retryLoops().served(request, reply.get());
             engine.network().send(Envelope.seal(reply.get()), OptionalInt.empty());
         } else {
             String text = request.src() + " sent " + id + " a request of the unsupported type \"" + request.type()

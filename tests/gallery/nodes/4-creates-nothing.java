@@ -3,7 +3,7 @@
 //SOURCES parts/StoredSumNode.java
 //MAIN CounterNode
 
-// run: 4 --time-limit 3
+// run: 4 --time-limit 3 --latency 10
 // caught for: never ok
 // told: no add succeeded
 // seeds: 1
