@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
 import tools.measure.CheckComparison;
 import tools.measure.judge.Checkers;
 import tools.measure.judge.KvFiles;
+import tools.measure.judge.Loops;
 import tools.measure.judge.Runs;
 import tools.measure.judge.Sheet;
 
@@ -34,8 +35,9 @@ import tools.measure.judge.Sheet;
         sortOptions = false,
         usageHelpAutoWidth = true)
 final class BenchJudgeCommand implements Callable<Integer> {
+    private static final String LOOPS = "loops";
     private static final List<String> PARTS = Stream.concat(
-                    Runs.STAGES.stream(), Stream.of("registers", "lists", "linearizability", "files"))
+                    Runs.STAGES.stream(), Stream.of("registers", "lists", "linearizability", "files", LOOPS))
             .toList();
     private static final int LEAST_OPERATIONS = 1_000;
     private static final int MOST_OPERATIONS = 1_000_000;
@@ -46,7 +48,7 @@ final class BenchJudgeCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PART",
-            description = "Measure only these parts: 3c, 3d, 5c, 6c, registers, lists, linearizability, files."
+            description = "Measure only these parts: 3c, 3d, 5c, 6c, registers, lists, linearizability, files, loops."
                     + " A part can also be a history file of the workload kv.")
     private List<String> parts = PARTS;
 
@@ -77,13 +79,16 @@ final class BenchJudgeCommand implements Callable<Integer> {
                     + " Git commit.")
     private String baseline;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Number of runs per command for --baseline. Default: 3.")
+    @Option(
+            names = "--runs",
+            paramLabel = "N",
+            description = "Number of runs per command for loops and --baseline. Default: 3.")
     private int runs = 3;
 
     @Override
     public Integer call() throws IOException, InterruptedException, SourceProblem {
+        UserError.unlessBetween("--runs", runs, 1, 99);
         if (baseline != null) {
-            UserError.unlessBetween("--runs", runs, 1, 99);
             CheckComparison.print(baseline, runs, spec.commandLine().getOut());
             return ExitCodes.PASS;
         }
@@ -95,6 +100,13 @@ final class BenchJudgeCommand implements Callable<Integer> {
         UserError.unlessBetween("--operations", operations, LEAST_OPERATIONS, MOST_OPERATIONS);
         if (!(seconds >= 0 && seconds <= 3600))
             throw new UserError("--seconds is " + seconds + "; it must be between 0 and 3600");
+        if (parts.contains(LOOPS)) {
+            Loops.print(Bench.class, runs, spec.commandLine().getOut()); // its JVMs need the options of this one
+            parts = parts.stream().filter(part -> !part.equals(LOOPS)).toList();
+        }
+        if (parts.isEmpty()) {
+            return ExitCodes.PASS;
+        }
         if (!here) return inAJvmOfItsOwn();
         measure(new Sheet(spec.commandLine().getOut(), seconds));
         return ExitCodes.PASS;
@@ -136,8 +148,9 @@ final class BenchJudgeCommand implements Callable<Integer> {
                 "-cp",
                 System.getProperty("java.class.path"),
                 Bench.class.getName()));
-        command.addAll(spec.commandLine().getParseResult().originalArgs());
-        command.add("--here");
+        command.addAll(List.of(
+                spec.name(), "--here", "--seeds=" + seeds, "--operations=" + operations, "--seconds=" + seconds, "--"));
+        command.addAll(parts);
         var process = Children.start(new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT));
         PrintWriter out = spec.commandLine().getOut();
         for (var lines = process.inputReader(); ; out.flush()) {

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import testing.FullRun;
 
 /** The verb {@code bench-judge}, on as little as it takes. */
 final class BenchJudgeTest {
@@ -29,6 +31,14 @@ final class BenchJudgeTest {
     @Test
     void runs() {
         assertEquals(List.of("2 seeds of 3c", "the first run of 3d", "a run of 3d"), measured("3c", "3d", "--here"));
+    }
+
+    @Test
+    @Tag("long")
+    @FullRun
+    void loopsBesideAnotherPart() {
+        Check.run("bench-judge", "loops", "lists", "--runs=1", "--operations=1000", "--seconds=0")
+                .passesWith("3c: the starter", "1.00", "4: retries a cas of an old value", "lists, 1,000");
     }
 
     @Test
