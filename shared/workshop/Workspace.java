@@ -85,7 +85,7 @@ public final class Workspace {
      */
     public static Optional<Workspace> findForProgram(Catalog catalog) {
         var folder = Path.of(PROGRAM_FOLDER);
-        boolean isFound = System.getenv(WorkspaceSearch.FOLDER_VARIABLE) == null && Files.isDirectory(folder);
+        boolean isFound = System.getenv(Repository.WORKSPACE_VARIABLE) == null && Files.isDirectory(folder);
         return isFound ? Optional.of(forProgram(folder, catalog)) : Optional.empty();
     }
 
@@ -115,7 +115,7 @@ public final class Workspace {
     /** Like {@link #locate}, but also accepts a project in which {@code watch --bin} ran. */
     public static Workspace locateNotebook(Path folder) {
         Path project = folder == null ? Path.of("") : folder;
-        boolean isMeant = folder != null || System.getenv(WorkspaceSearch.FOLDER_VARIABLE) == null;
+        boolean isMeant = folder != null || System.getenv(Repository.WORKSPACE_VARIABLE) == null;
         return isMeant && Files.isDirectory(project.resolve(PROGRAM_FOLDER)) ? ofNotebook(project) : locate(folder);
     }
 

@@ -1,16 +1,14 @@
 package workshop;
 
+import bench.support.Repository;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a command looks for a workspace. The site builder compiles this class alone, so it uses only the JDK. */
+/** Where a command looks for a workspace. */
 public final class WorkspaceSearch {
     static final String DEFAULT_FOLDER = "workshop";
-
-    /** The workspace's own launcher sets this variable to its folder. */
-    static final String FOLDER_VARIABLE = "GOSSIP_GLOMERS_WORKSPACE";
 
     private WorkspaceSearch() {}
 
@@ -21,7 +19,9 @@ public final class WorkspaceSearch {
     public static List<Path> candidates(Path course) {
         var here = Path.of("").toAbsolutePath();
         var candidates = new ArrayList<Path>();
-        Optional.ofNullable(System.getenv(FOLDER_VARIABLE)).map(Path::of).ifPresent(candidates::add);
+        Optional.ofNullable(System.getenv(Repository.WORKSPACE_VARIABLE))
+                .map(Path::of)
+                .ifPresent(candidates::add);
         for (var around = here; around != null; around = around.getParent()) {
             candidates.add(around);
         }

@@ -9,6 +9,7 @@ import static workshop.Workspaces.CATALOG;
 import static workshop.Workspaces.COURSE;
 
 import bench.support.ExitCodes;
+import bench.support.Shell;
 import cli.Bench;
 import cli.Check;
 import java.io.IOException;
@@ -110,6 +111,18 @@ class WorkspaceToolsTest {
 
         verb(course, workspace.folder().resolve("src"), "progress").assertSucceedsWith("1 of ");
         assertEquals(Status.PASSED, workspace.status(Workspaces.exercise("1")));
+    }
+
+    @Test
+    void commandsInsideAWorkspaceUseItsLauncher() throws IOException {
+        Path course = copiedCourse("the course");
+        Path folder = temp.resolve("my work");
+        verb(course, temp, "start", folder.toString()).assertSucceedsWith();
+        String judge = Shell.line(Jvm.command(List.of("-Dbench.root=" + course), Bench.class));
+        TextFiles.writeExecutable(course.resolve("jbang"), "#!/bin/sh\nexec " + judge + " \"$@\"\n");
+
+        runIn(folder, "./jbang", "task", "2").assertSucceedsWith("Chapter:   ./jbang read 2");
+        runIn(folder.resolve("src"), "../jbang", "task", "2").assertSucceedsWith("Chapter:   ../jbang read 2");
     }
 
     /** Returns a copy of the course, with no workspace and with a launcher that only prints its arguments. */

@@ -3,10 +3,14 @@ package bench.support;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Optional;
 import node.Json;
 
 /** Where this clone is. */
 public final class Repository {
+    /** A workspace's own launcher sets this variable to its folder. */
+    public static final String WORKSPACE_VARIABLE = "GOSSIP_GLOMERS_WORKSPACE";
+
     private static final String CATALOG = "jbang-catalog.json";
 
     private Repository() {}
@@ -20,9 +24,18 @@ public final class Repository {
         return Location.find().map(Repository::shortened).orElseThrow(() -> new UserError(Location.NOT_FOUND));
     }
 
-    /** The launcher, as a shell in the working directory has to be given it. */
+    /**
+     * The launcher, as a shell in the working directory has to be given it. Inside the workspace whose launcher the user
+     * ran, it is that one.
+     */
     public static String launcher() {
-        var launcher = root().resolve("jbang").toString();
+        Path here = Path.of("").toAbsolutePath();
+        Path folder = Optional.ofNullable(System.getenv(WORKSPACE_VARIABLE))
+                .map(workspace -> Path.of(workspace).normalize())
+                .filter(here::startsWith)
+                .map(here::relativize)
+                .orElseGet(Repository::root);
+        var launcher = folder.resolve("jbang").toString();
         return launcher.equals("jbang") ? "./jbang" : Shell.quoted(launcher);
     }
 
