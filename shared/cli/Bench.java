@@ -135,6 +135,10 @@ public final class Bench {
                 .registerConverter(Long.class, number("whole number up to " + Long.MAX_VALUE, Long::valueOf))
                 .registerConverter(double.class, fraction)
                 .registerConverter(Double.class, fraction);
+        CommandLine check = bench.getSubcommands().get("check");
+        if (check != null) {
+            CheckHelp.install(check.getCommandSpec());
+        }
         CommandLine completion = bench.getSubcommands().get("generate-completion");
         if (completion != null) {
             completion.getCommandSpec().usageMessage().hidden(true); // for shells

@@ -46,7 +46,7 @@ import score.Limit;
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         },
-        sortOptions = false)
+        abbreviateSynopsis = true)
 final class CheckCommand extends Verb {
     @Parameters(
             paramLabel = "STAGE|FILE",

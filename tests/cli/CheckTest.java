@@ -186,7 +186,25 @@ final class CheckTest {
         help.passes();
         var command = Bench.commandLine().getSubcommands().get("check");
         for (var option : command.getCommandSpec().options()) {
-            assertTrue(option.hidden() || help.out().contains(option.longestName()), option::longestName);
+            String row = " {2}(-\\w,| {3}) " + option.longestName() + "([= ].*)?";
+            assertTrue(option.hidden() || help.out().lines().anyMatch(line -> line.matches(row)), option::longestName);
+        }
+    }
+
+    @Test
+    void helpBeginsWithOneScreenForALearner() {
+        var screen = Check.run("check", "--help")
+                .out()
+                .lines()
+                .takeWhile(line -> !line.startsWith("More runs"))
+                .toList();
+        assertTrue(screen.size() <= 24, String.join("\n", screen));
+        var examples =
+                screen.stream().filter(line -> line.startsWith("  ./jbang ")).toList();
+        assertEquals(3, examples.size());
+        for (String example : examples) {
+            Bench.commandLine("check")
+                    .parseArgs(example.replace("  ./jbang ", "").split(" "));
         }
     }
 
