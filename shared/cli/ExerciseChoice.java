@@ -22,7 +22,9 @@ final class ExerciseChoice {
             index = "0",
             arity = "0..1",
             paramLabel = "EXERCISE",
-            description = "An exercise, such as 3c. Default: the current one.")
+            description =
+                    "An exercise, such as 3c. Default: the current one. The verb solution also takes a design, such as"
+                            + " 3d-tree4 or 3d-solution.")
     private String id;
 
     @Option(

@@ -1,9 +1,10 @@
 package cli;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -50,26 +51,31 @@ final class OptionReference {
     private OptionReference() {}
 
     static String of(CommandSpec judge) {
-        CommandSpec check = judge.subcommands().get("check").getCommandSpec();
-        String sections = judge.subcommands().values().stream()
-                .map(CommandLine::getCommandSpec)
-                .filter(verb -> !verb.usageMessage().hidden() && !isForMaintainers(verb))
-                .map(verb -> section(verb, verb == check ? List.of() : rows(check)))
-                .collect(joining("\n"));
-        return REFERENCE.formatted(sections);
+        var sections = new ArrayList<String>();
+        var firstVerbs = new HashMap<Row, String>();
+        for (CommandLine command : judge.subcommands().values()) {
+            CommandSpec verb = command.getCommandSpec();
+            if (!verb.usageMessage().hidden() && !isForMaintainers(verb)) {
+                sections.add(section(verb, firstVerbs));
+                rows(verb).forEach(row -> firstVerbs.putIfAbsent(row, verb.name()));
+            }
+        }
+        return REFERENCE.formatted(String.join("\n", sections));
     }
 
     private static boolean isForMaintainers(CommandSpec verb) {
         return MAINTAINERS_VERBS.matcher(verb.name()).matches();
     }
 
-    /** @param rowsOfCheck rows that the section names without repeating them */
-    private static String section(CommandSpec verb, List<Row> rowsOfCheck) {
+    /** @param firstVerbs the rows of earlier sections, which this one names without repeating them */
+    private static String section(CommandSpec verb, Map<Row, String> firstVerbs) {
         var ownRows = new StringBuilder();
-        var sharedNames = new ArrayList<String>();
+        var sharedNames = new LinkedHashMap<String, List<String>>();
         for (Row row : rows(verb)) {
-            if (rowsOfCheck.contains(row)) {
-                sharedNames.add(code(row.name()));
+            if (firstVerbs.containsKey(row)) {
+                sharedNames
+                        .computeIfAbsent(firstVerbs.get(row), _ -> new ArrayList<>())
+                        .add(code(row.name()));
             } else {
                 ownRows.append(row.asciidoc());
             }
@@ -79,9 +85,8 @@ final class OptionReference {
         if (!ownRows.isEmpty()) {
             section.append(TABLE.formatted(ownRows));
         }
-        if (!sharedNames.isEmpty()) {
-            section.append("\nAs for <<check>>: %s.\n".formatted(String.join(", ", sharedNames)));
-        }
+        sharedNames.forEach(
+                (other, names) -> section.append("\nAs for <<%s>>: %s.\n".formatted(other, String.join(", ", names))));
         return section.toString();
     }
 

@@ -16,12 +16,13 @@ import workshop.Workspace;
 /** Shows an exercise's reference solution, or copies a design into the workspace. */
 @Command(
         name = "solution",
-        description = "Prints an exercise's reference solution, in a form that can replace your file.",
+        description =
+                "Prints an exercise's reference solution, in a form that can replace your file, or copies a design"
+                        + " into your workspace.",
         footer = {
             "",
-            "Name a design instead, such as 3d-tree4 or 3d-solution, to get a copy of it as a kept version, with the"
-                    + " code that it builds on. The field guide's examples work too, if their names begin with a stage."
-                    + " Nothing is overwritten."
+            "The copy is a kept version, with the code that it builds on. The field guide's examples work too, if their"
+                    + " names begin with a stage. Nothing is overwritten."
         },
         exitCodeList = {
             "0:the solution was printed, or the design copied",

@@ -1,8 +1,12 @@
 package anomalies;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import node.Json;
@@ -16,14 +20,13 @@ record Generated(AnomalyCatalog catalog) {
     private static final String HEADER =
             "// Generated from challenges/exercises/anomalies.toml; do not edit. Run " + COMMAND + "\n";
 
-    /** Returns the manual's table. */
+    /** Returns the manual's table. Names with the same rule share a row. */
     String reference() {
-        String rows = catalog.entries().stream()
+        Map<String, String> namesByText = catalog.entries().stream()
                 .sorted(Comparator.comparing(Entry::name, String.CASE_INSENSITIVE_ORDER))
-                .map(entry -> "|`%s` |%s\n"
-                        .formatted(
-                                entry.name(),
-                                entry.rule().or(entry::meaning).orElse("").replace("|", "\\|")))
+                .collect(groupingBy(this::referenceText, LinkedHashMap::new, mapping(Entry::name, joining("`, `"))));
+        String rows = namesByText.entrySet().stream()
+                .map(row -> "|`%s` |%s\n".formatted(row.getValue(), row.getKey().replace("|", "\\|")))
                 .collect(joining());
         return """
             [cols="<2,<5",options="header"]
@@ -32,6 +35,19 @@ record Generated(AnomalyCatalog catalog) {
 
             %s|===
             """.formatted(rows);
+    }
+
+    /** Leaves out what an ending such as {@code -process} adds to a rule. The page says that once. */
+    private String referenceText(Entry entry) {
+        String text = entry.rule().or(entry::meaning).orElse("");
+        return catalog.find(baseName(entry))
+                .flatMap(Entry::rule)
+                .filter(text::startsWith)
+                .orElse(text);
+    }
+
+    private static String baseName(Entry entry) {
+        return entry.name().replaceFirst("-(process|realtime)$", "");
     }
 
     /** Returns the field guide's table. A name such as {@code G0-process} has no row if that of {@code G0} serves. */
@@ -51,7 +67,7 @@ record Generated(AnomalyCatalog catalog) {
     }
 
     private boolean hasKindsOfItsBase(Entry entry) {
-        String base = entry.name().replaceFirst("-(process|realtime)$", "");
+        String base = baseName(entry);
         return !base.equals(entry.name())
                 && catalog.find(base).map(Entry::kinds).equals(Optional.of(entry.kinds()));
     }

@@ -15,7 +15,13 @@ import sim.engine.Engine;
 import sim.engine.Envelope;
 import sim.engine.NodeObserver;
 
-/** Watches the nodes of one simulated run, and finds the first step that breaks a rule of their stage. */
+/**
+ * Watches the nodes of one simulated run, and finds the first step that breaks a rule of their stage.
+ *
+ * <p>It finds fields and messages by the starter's names, and without {@code currentTerm} no rule applies. A node may
+ * keep {@code matchIndex} in a map, a list, an array or an object for each follower. It may add the paper's
+ * {@code candidateId}, and {@linkplain Hearsay messages of its own}.
+ */
 public final class StepJudge implements NodeObserver {
     private record Watched(
             Replica node,
