@@ -18,7 +18,6 @@ import java.util.Map;
 
 /** A node remembers each log's counter for its sends. The compare-and-set fails if that value is stale. */
 class CounterHintNode extends ReadCounterNode {
-    // tag::step[]
     private final Map<String, Long> cachedCounters = new HashMap<>();
 
     /** A send tries its compare-and-set from the cached counter, and reads the real one only after a conflict. */
@@ -35,7 +34,6 @@ class CounterHintNode extends ReadCounterNode {
         }
         return cachedCounters.get(key);
     }
-    // end::step[]
 
     @Override
     void main() {

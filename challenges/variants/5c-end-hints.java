@@ -17,7 +17,6 @@ import tools.jackson.databind.JsonNode;
 
 /** A send starts at the end of the log as this node last saw it. That may be too low, but is never too high. */
 class EndHintsNode extends SlotLogNode {
-    // tag::cache[]
     static final int MAX_HINTS = 1000;
 
     /** A map that evicts its least recently used entry when it is full. */
@@ -42,7 +41,6 @@ class EndHintsNode extends SlotLogNode {
             }
         }
     }
-    // end::cache[]
 
     // tag::step[]
     /** For each log, an offset below which every slot is taken. */

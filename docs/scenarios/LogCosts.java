@@ -24,10 +24,11 @@ final class LogCosts {
     static List<String> underPartitions() throws SourceProblem {
         return List.of(
                 "|design, under partitions |succeeded (%) |operations |max lag (ms)",
-                row("Watermark: this chapter's solution", "5c"),
-                row("The cached log", "variants/5c-cached-log"),
-                row("Acknowledged by a majority", "variants/5c-majority"),
-                row("One owner per key: stage 5b's solution", "5b"));
+                row("Watermark", "5c"),
+                row("Journal", "variants/5c-journal"),
+                row("Majority", "variants/5c-majority"),
+                row("Owners", "5b"),
+                row("Cached log", "variants/5c-cached-log"));
     }
 
     private static String row(String design, String name) throws SourceProblem {

@@ -20,6 +20,9 @@ public record DesignFile(Path root, Path path) {
 
     /** @param design as in {@link Score#name} */
     public static DesignFile of(Path root, String stage, String design) {
+        if (Score.isOtherStage(design)) {
+            return of(root, design, Score.ANSWER);
+        }
         Path path = design.equals(Score.ANSWER)
                 ? Path.of("challenges", stage + ".java")
                 : VARIANTS.resolve(stage + "-" + design + ".java");

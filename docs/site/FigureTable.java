@@ -17,7 +17,8 @@ import score.ChapterHeader;
 /**
  * A metrics table of a chapter: one of its {@linkplain Ladder ladders}, or the comparison of the solution with the other
  * programs that {@code :compare:} lists, whose name is {@code compare}. Each has a {@link Finding}.
- * {@code :columns:} names the {@linkplain FigureColumn columns}.
+ * {@code :columns:} names the {@linkplain FigureColumn columns}. In {@code :compare:}, a stage with the same run, such
+ * as {@code 5b}, stands for its solution.
  *
  * <p>An attribute such as {@code :wrong-in-turn: half a transaction} says what is wrong with that design, where its score
  * has no anomaly, or another one than the chapter teaches. {@code score} reads it, so measure the stage after a change.
@@ -37,8 +38,9 @@ record FigureTable(
     /** @param step what it changes in its baseline, if it is a step of a ladder */
     record Row(Score score, Branch branch, Optional<Ladder.Step> step) {}
 
-    static FigureTable comparison(Path root, StageScores measured, String chapter) {
-        List<Row> rows = measured.withSolution(StageScores.comparedIn(chapter)).scores().stream()
+    static FigureTable comparison(Path root, StageScores measured, String chapter) throws IOException {
+        List<String> designs = StageScores.comparedIn(chapter);
+        List<Row> rows = measured.withOtherStages(root, designs).withSolution(designs).scores().stream()
                 .map(score -> new Row(score, Branch.alone(score.name()), Optional.empty()))
                 .toList();
         return of(root, measured, chapter, COMPARISON, rows);
@@ -136,6 +138,10 @@ record FigureTable(
     private String label(Row row) throws IOException {
         if (row.step.isPresent()) {
             return row.step.get().change();
+        }
+        if (Score.isOtherStage(row.score.name())) {
+            String idea = chapter.attribute("name-" + row.score.name());
+            return "Stage " + row.score.name() + "'s " + (idea.isEmpty() ? "solution" : idea);
         }
         return row.score.isAnswer() ? "This chapter's solution" : file(row).idea();
     }

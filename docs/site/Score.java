@@ -1,5 +1,6 @@
 package site;
 
+import bench.run.Stage;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +12,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * What was measured for one solution.
  *
- * @param name {@link #ANSWER} for the stage's own solution; otherwise the variant's name without the stage
+ * @param name {@link #ANSWER} for the stage's own solution, a variant's name without the stage, or the ID of another
+ *     stage for that stage's solution
  * @param verdict {@code pass}, {@code fail} or {@code vacuous}
  * @param problem the anomaly that it fails with or is warned about; empty if there is none
  * @param flaw as in {@link Row}
@@ -56,6 +58,14 @@ public record Score(
     static String nameOf(String fileWithoutExtension) {
         int dash = fileWithoutExtension.indexOf('-');
         return dash < 0 ? ANSWER : fileWithoutExtension.substring(dash + 1);
+    }
+
+    static boolean isOtherStage(String name) {
+        return Stage.find(name).isPresent();
+    }
+
+    Score renamed(String newName) {
+        return new Score(newName, verdict, problem, flaw, figures, samples, codeLines, failedUnder, durability);
     }
 
     boolean isAnswer() {

@@ -102,10 +102,28 @@ public record StageScores(String stage, String arguments, double bound, List<Sco
         var designs = new ArrayList<String>();
         Ladder.in(stage, chapter).forEach(ladder -> designs.addAll(ladder.designs()));
         designs.addAll(comparedIn(chapter));
-        return of(root, stage).withSolution(designs);
+        return of(root, stage).withOtherStages(root, designs).withSolution(designs);
     }
 
-    /** Returns the names of the variants that a chapter lists in its {@code :compare:} attribute. */
+    /**
+     * Adds the solutions of the other stages among these designs.
+     *
+     * @throws BrokenBook if one of them was measured in a different run
+     */
+    StageScores withOtherStages(Path root, List<String> designs) throws IOException {
+        var all = new ArrayList<>(scores);
+        for (String id : designs.stream().filter(Score::isOtherStage).toList()) {
+            StageScores other = of(root, id);
+            if (!other.arguments.equals(arguments)) {
+                throw new BrokenBook(List.of("challenges/" + stage + ".adoc: a table lists stage " + id
+                        + ", whose figures come from a different run. Leave it out."));
+            }
+            all.add(other.scores.getFirst().renamed(id));
+        }
+        return new StageScores(stage, arguments, bound, all, experiments);
+    }
+
+    /** Returns the names of the designs that a chapter lists in its {@code :compare:} attribute. */
     public static List<String> comparedIn(String chapter) {
         return wordsOf("compare", chapter);
     }

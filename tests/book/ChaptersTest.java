@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import bench.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,9 @@ class ChaptersTest {
         List<String> compared = StageScores.comparedIn(Files.readString(chapter.source()));
         assertTrue(1 + compared.size() <= MAX_ROWS, "with the solution, :compare: gives more than eight rows");
         for (String name : compared) {
+            if (Stage.find(name).isPresent()) {
+                continue;
+            }
             Path variant = Path.of("challenges/variants", chapter.name() + "-" + name + ".java");
             assertTrue(Files.exists(variant), ":compare: lists " + name + ", which is not a variant of this stage");
             String label = Files.readString(variant)

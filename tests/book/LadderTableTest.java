@@ -68,6 +68,26 @@ class LadderTableTest {
         assertContains(table, "Shuffle. *The trap* (", "Batch. *This chapter's solution* (");
     }
 
+    @Test
+    void aComparisonTakesAnotherStagesSolutionOnlyFromTheSameRun() throws IOException {
+        String comparison = LADDER + """
+            :compare: 2
+            :finding-compare: Stage 2 sends more.
+            :facts-compare: 2 servers worse
+
+            // book:begin ../docs/measured/score/1.json
+            // book:end
+            """;
+        Path file = Files.createDirectories(root.resolve("docs/measured/score")).resolve("2.json");
+        String scores = "{\"stages\": [{\"arguments\": \"%s\", \"rows\": [" + row("2", 5, 5, 5) + "]}]}";
+
+        Files.writeString(file, scores.formatted(""));
+        assertContains(table(comparison), "|Stage 2's solution (link:2.java[]) |pass |5.00");
+
+        Files.writeString(file, scores.formatted("--rate 5"));
+        assertContains(assertThrows(BrokenBook.class, () -> table(comparison)).getMessage(), "a different run");
+    }
+
     @ParameterizedTest
     @CsvSource({
         ":step-other: Shuffle, '', say in :step-other: what that design changes in two-words",

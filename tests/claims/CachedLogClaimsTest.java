@@ -16,7 +16,7 @@ final class CachedLogClaimsTest extends LogExperiments {
     private static final String CACHED_LOG = "challenges/variants/5c-cached-log.java";
     private static final Duration LATENCY = Duration.ofMillis(5);
 
-    @Claim(page = PAGE, says = "Unless a producer sends to `k1` through n1, its consumers never see the new message")
+    @Claim(page = PAGE, says = "Unless a producer sends to this log through n1, its consumers never see 702")
     void aStaleCounterHarmsOnlyPolls() {
         assertEquals(List.of(7L), afterThePeerAppends("5c-counter-hint"));
         assertEquals(List.of(), afterThePeerAppends("5c-trusted-counter"));

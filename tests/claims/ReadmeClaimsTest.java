@@ -27,10 +27,9 @@ final class ReadmeClaimsTest extends LogExperiments {
         check("6c", UNDER + "partition --availability total").passes();
     }
 
-    @Claim(page = PAGE, says = "if every record must survive the crash of all nodes")
-    void onlyTheLogsInTheStoreSurvive() {
-        assertEquals(List.of(7L), afterAllCrash("5b-list-cas"));
-        assertEquals(List.of(7L), afterAllCrash("5c-cached-log"));
+    @Claim(page = PAGE, says = "if records must survive the crash of all nodes")
+    void theJournalSurvivesWhatTheWatermarkLoses() {
+        assertEquals(List.of(7L), afterAllCrash("5c-journal"));
         assertEquals(List.of(), afterAllCrash("5c"));
     }
 }

@@ -95,7 +95,7 @@ final class SlotLogClaimsTest extends LogExperiments {
         return committed(cluster, "n0");
     }
 
-    @Claim(page = PAGE, says = "|What does a crash lose? |Nothing")
+    @Claim(page = PAGE, says = "if polls must be fresh and nothing may be lost")
     void theCachedLogShowsEveryMessageAtOnceAndAfterACrash() {
         var cluster = start(2, "5c-cached-log");
         for (long msg = 0; msg < 4; msg++) {
@@ -109,7 +109,7 @@ final class SlotLogClaimsTest extends LogExperiments {
         assertEquals(2, committed(cluster, "n1"));
     }
 
-    @Claim(page = PAGE, says = "It stops if it cannot reach the store; the others carry on")
+    @Claim(page = PAGE, says = "A node of the cached log stops only if it cannot reach `lin-kv`")
     void onlyTheNodeWithoutTheStoreStops() {
         var cluster = start(2, "5c-cached-log");
         cluster.network().isolate("n0");
@@ -133,14 +133,16 @@ final class SlotLogClaimsTest extends LogExperiments {
         assertEquals(List.of(7L, 7L), poll(cluster, "n1", 0));
     }
 
-    @Claim(page = PAGE, says = "|A duplicated compare-and-set |Can append the message twice |Changes nothing")
+    @Claim(page = PAGE, says = "a duplicated compare-and-set can append a message twice")
     void onlySlotsSurviveADuplicatedCas() {
         assertEquals(List.of(7L, 7L), logAfterADuplicatedCas("5b-list-cas"));
         assertEquals(List.of(7L, 7L), logAfterADuplicatedCas("5c-pages"));
         assertEquals(List.of(7L), logAfterADuplicatedCas("5c-cached-log"));
+        check("challenges/variants/5c-pages.java", "--faults duplication --seed 1")
+                .failsWith("duplicate");
     }
 
-    @Claim(page = PAGE, says = "|The whole log, three times |One message, twice")
+    @Claim(page = PAGE, says = "transfers only its own message, however long the log is")
     void onlyTheListGrowsWithTheLog() {
         assertEquals(3 * 1000 + 1, messagesTransferredByASend("5b-list-cas"));
         assertEquals(2, messagesTransferredByASend("5c-cached-log"));
@@ -158,7 +160,9 @@ final class SlotLogClaimsTest extends LogExperiments {
                 .sum();
     }
 
-    @Claim(page = PAGE, says = "*Choose stage 5b's owners* if many producers compete for one log")
+    @Claim(
+            page = PAGE,
+            says = "*Choose stage 5b's owners* if polls must be fresh, and many producers compete for one log")
     void ownersServeMoreProducersOfOneLog() {
         int slots = millisForConcurrentSends("5c-cached-log");
         int owners = millisForConcurrentSends("5b");
@@ -176,7 +180,7 @@ final class SlotLogClaimsTest extends LogExperiments {
         return (int) cluster.elapsed().minus(start).toMillis();
     }
 
-    @Claim(page = PAGE, says = "so neither survives a crash: durability takes recovery as well as writing")
+    @Claim(page = PAGE, says = "ours lack the replay to survive a crash")
     void anOwnerThatOnlyWritesForgetsItsLog() {
         for (String design : List.of("5c-owner-list", "5c-leader-batches")) {
             var cluster = start(2, design);

@@ -1,6 +1,7 @@
 package claims;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.time.Duration;
 import java.util.List;
@@ -12,6 +13,7 @@ import sim.SentMessage;
 final class WatermarkClaimsTest extends LogExperiments {
     private static final String PAGE = "challenges/5c.adoc";
     private static final String SOLUTION = "challenges/5c.java";
+    private static final String CRASHES = "--faults crash --rate 100 --time-limit 10 --seeds 5";
     private static final String SYNC = "retry(() -> rpc(name, sync));";
 
     /** Returns the offsets of a send to n0 and then one to n1, after ten sends to n0 and three to n1. */
@@ -54,9 +56,13 @@ final class WatermarkClaimsTest extends LogExperiments {
         assertEquals(List.of(7L), pollAfterASend(start(1, "5c")));
     }
 
-    @Claim(page = PAGE, says = "Sends succeed, but all nodes stop showing new messages")
+    @Claim(page = PAGE, says = "sends succeed, but all nodes stop showing new messages")
     void aPartitionStopsTheWatermarkEverywhere() {
-        var cluster = start(3, "5c");
+        assertStallsUntilHealed(start(3, "5c"));
+        assertStallsUntilHealed(start(3, "5c-journal"));
+    }
+
+    private static void assertStallsUntilHealed(Cluster<Node> cluster) {
         var partition = cluster.network().isolate("n2");
         cluster.nodeIds().forEach(node -> send(cluster, node, 7));
         cluster.runFor(A_WHILE);
@@ -66,10 +72,19 @@ final class WatermarkClaimsTest extends LogExperiments {
         cluster.nodeIds().forEach(node -> assertEquals(List.of(7L, 7L, 7L), poll(cluster, node, 0)));
     }
 
-    @Claim(page = PAGE, says = "A restarted watermark node never gets the old messages back")
+    @Claim(page = PAGE, says = "the restarted node never gets the old messages back")
     void aRestartLosesTheWholeCopy() {
         assertEquals(List.of(3L), afterARestart("5c"));
-        check("5c", "--faults crash --rate 100 --time-limit 10 --seeds 5").failsWith(" poll-skip", "lost-write");
+        check("5c", CRASHES).failsWith("lost-write", "diverged");
+    }
+
+    @Claim(page = PAGE, says = "a crash still causes `lost-write`, but no longer `diverged`")
+    void theHardenedNodesAgreeAfterACrash() {
+        String output = check("challenges/variants/5c-hardened.java", CRASHES)
+                .failsWith("lost-write")
+                .check()
+                .out();
+        assertFalse(output.contains("diverged"), output);
     }
 
     @Claim(page = PAGE, says = "its hardened form>>, which loses only the latest sends")

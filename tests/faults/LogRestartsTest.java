@@ -109,7 +109,7 @@ final class LogRestartsTest {
     }
 
     static Stream<Arguments> runs() {
-        return Stream.of("5c-hardened", "5c-majority")
+        return Stream.of("5c-hardened", "5c-majority", "5c-journal")
                 .flatMap(answer -> Stream.of(1, 2, 3, 14, 16, 17, 24).map(seed -> Arguments.of(answer, seed)));
     }
 

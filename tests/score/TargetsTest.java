@@ -33,6 +33,7 @@ final class TargetsTest {
         5c-cached-log  |                          | 7.5     |        |      | 0
         5c-hardened    |                          | 0.06    |        |      | 300
         5c-hardened    | --node-count 9           | 0.27    |        |      | 300
+        5c-journal     |                          | 1.2     |        |      | 300
         5c-majority    |                          | 1.05    |        |      | 300
         6b-hardened    |                          | 0.1     |        |      |
         6b-hardened    | --rate 10                | 0.3     |        |      |

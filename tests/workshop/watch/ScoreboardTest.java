@@ -53,8 +53,8 @@ class ScoreboardTest {
     void aCheapDesignStandsBesideWhatItGivesUp() {
         assertContains(
                 notesOnReference("5c"),
-                "The reference can lose acknowledged data when a node crashes, and can reply to a read with old data.",
-                "The task allows that. 5c-cached-messages avoids it");
+                "The reference can lose acknowledged data when a node crashes.",
+                "The task allows that. 5c-journal avoids it");
         assertContains(notesOnReference("4"), "The record for messages is", "can lose acknowledged data");
     }
 
