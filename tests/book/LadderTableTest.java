@@ -85,7 +85,9 @@ class LadderTableTest {
         assertContains(table(comparison), "|Stage 2's solution (link:2.java[]) |pass |5.00");
 
         Files.writeString(file, scores.formatted("--rate 5"));
-        assertContains(assertThrows(BrokenBook.class, () -> table(comparison)).getMessage(), "a different run");
+        Page page = Page.read(root, Path.of("challenges/1.adoc"));
+        var broken = assertThrows(BrokenBook.class, () -> Parts.refreshed(page));
+        assertContains(broken.getMessage(), "a different run");
     }
 
     @ParameterizedTest
