@@ -124,6 +124,21 @@ final class TransactionClaimsTest extends TransactionExperiments {
         check("6c", "--consistency-models cursor-stability --rate 200 --seed 1").failsWith("lost-update");
     }
 
+    @Claim(page = "challenges/6c.adoc", says = "a cycle that only they reveal is a warning")
+    void aWriteThatLosesToWhatItReadBreaksOnlyReadCommitted() throws Exception {
+        String merge = "clock = Math.max(clock, write.time());";
+        String n0Wins = "clock += id().equals(\"n0\") ? 1000 : 1;";
+        String run = "--nemesis= --rate 10 --time-limit 20 --seed 1";
+        var committed = copyOf("challenges/6c.java").replacing(merge, "").replacing("clock++;", n0Wins);
+
+        check(committed, "--strict").failsWith("G1c");
+        check(committed, run).warnsOf("G1c").check().omits("read-committed holds");
+        check(committed, run + " --official").check().passesWith("read-committed holds");
+        check(copyOf("challenges/6b.java").replacing(merge, "").replacing("clock++;", n0Wins), run + " --strict")
+                .check()
+                .passesWith("G1c, which no rule");
+    }
+
     @Claim(page = "docs/time-and-clocks.adoc", says = "the copies converge however wrong the clocks are")
     void comparingEveryWriteConverges() throws Exception {
         var node = copyOf("challenges/6b.java").replacing("clock++;", "clock = now().toEpochMilli();");

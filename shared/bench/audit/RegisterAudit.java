@@ -4,6 +4,7 @@ import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.checker.PlainJson;
 import bench.checker.Tally;
+import bench.checker.txn.FinalVersions;
 import bench.checker.txn.MicroOp;
 import bench.checker.txn.Txn;
 import bench.history.History;
@@ -38,6 +39,12 @@ final class RegisterAudit implements Audit<Txn> {
         // These say more precisely what became of the writes.
         if (found.stream().noneMatch(anomaly -> anomaly.type().matches("diverged|nothing-read|G1b"))) {
             anomalies.addAll(forgottenWrites(history));
+        }
+        if (anomalies.stream().noneMatch(anomaly -> anomaly.type().matches("diverged|forgotten-write|G0|G1[abc]"))) {
+            for (Anomaly cycle : FinalVersions.cyclesIn(history)) {
+                anomalies.removeIf(anomaly -> anomaly.type().equals("nonmonotonic-read")); // The cycle says more.
+                anomalies.add(cycle);
+            }
         }
         return anomalies;
     }

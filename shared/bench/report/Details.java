@@ -1,5 +1,6 @@
 package bench.report;
 
+import bench.checker.Anomaly;
 import bench.checker.Models;
 import bench.checker.txn.ConsistencyModels;
 import java.util.ArrayList;
@@ -43,6 +44,11 @@ public record Details(List<String> requestedModels, boolean isVerbose) {
             lines.add("    all models: " + found.inWords());
         }
         return lines;
+    }
+
+    /** Whether a requested model forbids one of these anomalies. If that is a warning, the model is in doubt. */
+    boolean forbidsAny(List<Anomaly> anomalies) {
+        return anomalies.stream().map(Anomaly::type).anyMatch(ConsistencyModels.forbiddenBy(requestedModels)::contains);
     }
 
     List<String> seeds(List<Long> seedsRun) {

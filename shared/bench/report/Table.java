@@ -106,7 +106,8 @@ public final class Table {
             out.println("    " + vacuousSeeds(result));
         }
         for (var remark : result.remarks()) out.println("    " + Excerpt.shown(remark));
-        details.consistency(result.consistency(), result.verdict().equals("pass"))
+        details.consistency(
+                        result.consistency(), result.verdict().equals("pass") && !details.forbidsAny(check.anomalies()))
                 .forEach(out::println);
         details.seeds(result.seedsRun()).forEach(out::println);
         for (int i = 0; i < result.anomalies().size(); i++) {

@@ -87,6 +87,12 @@ final class RunKinds {
                             + " --nemesis="),
             new Race(4, 3, CONTENTION + "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
 
+    /** A transaction reads a peer's write and overwrites it within one tick of a wall clock, as the key's last write. */
+    static final List<RunKind> OVERWRITE_RACES = races(
+            after(TRANSACTION_RACES),
+            Proof.SAFETY,
+            new Race(4, 1, "--rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis="));
+
     /** Runs that make common what the official runs make once by chance or never. */
     private record Race(int simulated, int inRealTime, String options) {}
 

@@ -6,6 +6,7 @@ import static bench.run.RunKinds.LARGE_BROADCAST_RACES;
 import static bench.run.RunKinds.LOG_RACES;
 import static bench.run.RunKinds.OVERLAPPING;
 import static bench.run.RunKinds.OVERLAPPING_COUNTER_RACES;
+import static bench.run.RunKinds.OVERWRITE_RACES;
 import static bench.run.RunKinds.TRANSACTION_RACES;
 import static bench.run.RunKinds.longAndIdle;
 
@@ -179,6 +180,7 @@ public final class Stages {
                                 TXN + " --node-count 2 --consistency-models read-committed" + PARTITIONS)
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(TRANSACTION_RACES)
+                        .withRuns(OVERWRITE_RACES)
                         .withRuns(longAndIdle(LONG_TXN)),
                 stage("8a", "Raft: leader election", RaftTasks.ELECTION, ELECTION)
                         .refined(stage ->

@@ -34,8 +34,8 @@ public final class LogTasks {
             fails("No acknowledged message is lost: the final polls find them all.", "lost-write", "unseen"),
             warns("The final polls of every client reach the end of every log.", "diverged"),
             warns(
-                    "A poll leaves out a log that has no messages, because Maelstrom cannot check an empty list for"
-                            + " it.",
+                    "A poll may return `[]` for a key only if some poll of the run returns a message for it, because"
+                            + " Maelstrom cannot check the run otherwise.",
                     "only-empty-polls"),
             warns(
                     "A node keeps the highest commit of each key. So a client never lists a lower committed offset"

@@ -50,7 +50,8 @@ public final class TransactionTasks {
                     "G1b"),
             fails(
                     "*No circular information flow.* Transactions form no cycle in which each one reads or overwrites"
-                            + " a write of the one before.",
+                            + " a write of the one before. The value that the final reads return has overwritten all"
+                            + " others, and a cycle that only they reveal is a warning.",
                     "G1c",
                     "own-future",
                     "cycle-search-timeout"));
