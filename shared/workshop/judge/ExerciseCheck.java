@@ -131,7 +131,11 @@ public final class ExerciseCheck {
     /** Returns the verdict if the seed fails again. */
     private Optional<Judgement> recheck(Plan plan, FailedSeed last, Optional<ShrunkRun> shrunk) {
         listener.accept(new JudgeEvent.Progressed(Step.LAST_FAILURE, 0, 1));
-        CheckResult again = run(plan.only(last.phase(), last.seed(), last.hasFlawedSource()), Monitor.silent());
+        Plan single = plan.only(last.phase(), last.seed(), last.hasFlawedSource());
+        if (single.batches().isEmpty()) {
+            return Optional.empty();
+        }
+        CheckResult again = run(single, Monitor.silent());
         if (again.firstFailure().isPresent()) {
             result = Optional.of(again);
             return Optional.of(Judgements.of(again));
@@ -142,13 +146,37 @@ public final class ExerciseCheck {
                 .map(failure -> ", but its shrunk run still fails for "
                         + failure.outcome().gravest().type())
                 .orElse("");
-        listener.accept(new JudgeEvent.Rechecked("The run that failed last time passes now" + ofShrunkRun + "."));
+        CheckResult replayed = again.runs().anyMatch(Run::isMain) ? again : replay(single, last.seed());
+        String state = switch (replayed.verdict()) {
+            case PASS -> "passes now" + ofShrunkRun;
+            case VACUOUS -> "is inconclusive now" + ofShrunkRun;
+            case FAIL ->
+                "now has another anomaly: "
+                        + replayed.firstFailure()
+                                .orElseThrow()
+                                .outcome()
+                                .gravest()
+                                .type();
+        };
+        listener.accept(new JudgeEvent.Rechecked("The run that failed last time " + state + "."));
         return Optional.empty();
     }
 
+    /** A check ignores what a small run cannot prove, but that run's replay command judges all of it. */
+    private CheckResult replay(Plan single, long seed) {
+        List<Trial> trials = single.batches().stream()
+                .map(batch -> batch.series().trial(seed).strict())
+                .toList();
+        return runExactly(single.request().subject(), trials, seed);
+    }
+
+    private CheckResult runExactly(Subject subject, List<Trial> trials, long seed) {
+        var request = CheckRequest.exactly(subject, trials, new SeedChoice.Listed(List.of(seed)));
+        return run(Plan.of(request), Monitor.silent());
+    }
+
     private boolean failsAgain(Subject subject, Failure earlier) {
-        var seed = new SeedChoice.Listed(List.of(earlier.seed()));
-        return run(Plan.of(CheckRequest.exactly(subject, List.of(earlier.trial()), seed)), Monitor.silent())
+        return runExactly(subject, List.of(earlier.trial()), earlier.seed())
                 .outcomes()
                 .anyMatch(
                         outcome -> outcome.failsFor(earlier.outcome().gravest().type()));

@@ -172,6 +172,21 @@ class ExerciseCheckTest {
     }
 
     @Test
+    void smallRunIsNotSaidToPassIfItsReplayFails() {
+        FailedSeed failing = assertInstanceOf(Judgement.Failed.class, judge(EchoNodes.submission(EchoNodes.WRONG)))
+                .seed();
+        String silent = EchoNodes.doing("sleep(java.time.Duration.ofDays(1));");
+        var events = new CopyOnWriteArrayList<JudgeEvent>();
+
+        new ExerciseCheck(events::add).judge(EchoNodes.submission(silent), Optional.of(failing), Optional.empty());
+
+        events.removeIf(JudgeEvent.Progressed.class::isInstance);
+        assertEquals(
+                List.of(new JudgeEvent.Rechecked("The run that failed last time now has another anomaly: unanswered.")),
+                events);
+    }
+
+    @Test
     void fullDiskLeavesTheJvmFitForTheNextSave() {
         String node = EchoNodes.doing("new node.Disk(this).append(\"log\", new byte[2000]);");
         var check = new ExerciseCheck(_ -> {});
