@@ -4,6 +4,7 @@ import bench.check.RunLimit;
 import bench.checker.Anomaly;
 import bench.explain.Obstacles;
 import bench.run.Outcome;
+import bench.run.Symptom;
 import bench.run.Trial;
 import bench.support.Spelling;
 import bench.support.UserError;
@@ -52,8 +53,15 @@ public record Limit(Figure figure, double value) implements RunLimit {
         return Samples.of(List.of(outcome)).values(figure).stream()
                 .filter(measured -> figure.isMoreBetter() ? measured < value : measured > value)
                 .map(measured -> figure.label() + " was " + shown(measured) + "; must be " + bound())
-                .map(text -> Anomaly.fails(Obstacles.MISSED_LIMIT, 1, text))
+                .map(this::missed)
                 .findFirst();
+    }
+
+    private Anomaly missed(String text) {
+        return switch (figure) {
+            case SERVERS, ALL, BYTES, BUSIEST -> Anomaly.fails(Obstacles.MISSED_LIMIT, 1, text);
+            default -> new Symptom.Late().fails(Obstacles.MISSED_LIMIT, text);
+        };
     }
 
     /** Rounds away from the limit, so that a near miss does not look like a pass. */

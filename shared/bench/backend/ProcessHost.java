@@ -82,9 +82,9 @@ final class ProcessHost implements Endpoint {
         var builder = new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
         builder.environment().put(Disk.DIRECTORY_VARIABLE, disk.toString());
         this.process = Children.start(builder);
+        this.messageWriter = thread("stdin", this::writeMessages);
         this.logReader = thread("stderr", this::readLog);
         this.messageReader = thread("stdout", this::readMessages);
-        this.messageWriter = thread("stdin", this::writeMessages);
         Thread.ofVirtual().name(id + " exit").start(this::tellExit);
     }
 
@@ -96,8 +96,8 @@ final class ProcessHost implements Endpoint {
         return process;
     }
 
-    boolean hasSpoken() {
-        return hasSpoken;
+    synchronized List<String> lastLogLines() {
+        return List.copyOf(lastLogLines);
     }
 
     /** Kills the process as a fault. Messages that the judge has not read yet are lost, and its exit is no failure. */
@@ -113,9 +113,9 @@ final class ProcessHost implements Endpoint {
             silentSinceNanos = loop.nanoTime();
             cpuWhenSuspected = null;
         }
-        engine.recorder().delivered(envelope.id(), envelope.message(), id);
         var line = envelope.toLine();
         unread.add(line);
+        engine.recorder().delivered(envelope.id(), envelope.message(), id);
         if (unreadBytes.addAndGet(line.length) > MOST_UNREAD_BYTES)
             end("does not read its stdin: " + (MOST_UNREAD_BYTES >> 20) + " MB of messages are waiting for it");
     }
@@ -335,7 +335,7 @@ final class ProcessHost implements Endpoint {
     }
 
     /** The processor time that the process and all that it started have used, where the system tells. */
-    Duration cpu() {
+    private Duration cpu() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                 .map(handle -> handle.info().totalCpuDuration())
                 .flatMap(Optional::stream)

@@ -3,7 +3,6 @@ package bench.backend;
 import bench.process.Children;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,8 @@ public final class ProcessNode implements Server, Endpoint {
     private enum Phase {
         /** No process is running. */
         DOWN,
+        /** The first process starts when {@code init} arrives, because some programs assume that it comes at once. */
+        AWAITING_INIT,
         /** The process has restarted or joined a running cluster, and has not been sent {@code init} yet. */
         RESTARTED,
         /** The process receives set-up messages, and replies to its own requests. */
@@ -69,18 +70,29 @@ public final class ProcessNode implements Server, Endpoint {
 
     @Override
     public void start() {
+        if (incarnations.isEmpty() && !engine.wasAdded(id)) {
+            phase = Phase.AWAITING_INIT;
+        } else {
+            startProcess(Phase.RESTARTED);
+        }
+    }
+
+    private void startProcess(Phase next) {
         try {
             Path disk = disks.of(engine.nodeIds().indexOf(id));
             incarnations.add(new ProcessHost(engine, loop, id, command, disk, listener));
+            phase = next;
         } catch (IOException e) {
             fail("could not be started", e);
-            return;
         }
-        phase = incarnations.size() == 1 && !engine.wasAdded(id) ? Phase.READY : Phase.RESTARTED;
     }
 
     @Override
     public void receive(Envelope envelope) {
+        if (phase == Phase.AWAITING_INIT) {
+            envelope.toLine(); // The first call loads the JSON writer, which the process should not wait for.
+            startProcess(Phase.READY);
+        }
         if (phase == Phase.READY && !isStopped) {
             current().receive(envelope);
         } else if (!isSetUpMessage(envelope)) {
@@ -102,7 +114,7 @@ public final class ProcessNode implements Server, Endpoint {
     }
 
     private void deliverWaiting() {
-        if (isStopped || phase == Phase.DOWN || phase == Phase.RESTARTED) {
+        if (isStopped || isDown() || phase == Phase.RESTARTED) {
             return;
         }
         List<Envelope> candidates = List.copyOf(waiting);
@@ -196,11 +208,11 @@ public final class ProcessNode implements Server, Endpoint {
 
     @Override
     public boolean isUp() {
-        return !isDown();
+        return phase != Phase.DOWN;
     }
 
     private boolean isDown() {
-        return phase == Phase.DOWN;
+        return phase == Phase.DOWN || phase == Phase.AWAITING_INIT;
     }
 
     private ProcessHost current() {
@@ -214,25 +226,9 @@ public final class ProcessNode implements Server, Endpoint {
         }
     }
 
-    public String id() {
-        return id;
-    }
-
-    /** Whether the running process has sent no message yet. */
-    public boolean isSilent() {
-        return !isDown() && !current().hasSpoken();
-    }
-
-    /** Returns the CPU time of the latest process and of its descendants. */
-    public Duration cpuTime() {
-        return incarnations.isEmpty() ? Duration.ZERO : current().cpu();
-    }
-
-    /** Returns how long the latest process and its descendants have waited for a core, where the system records it. */
-    public Duration timeWithoutCore() {
-        return incarnations.isEmpty()
-                ? Duration.ZERO
-                : RunQueue.waitOf(current().process());
+    /** Returns the last lines that the latest process wrote to stderr. */
+    public List<String> lastLogLines() {
+        return current().lastLogLines();
     }
 
     /** Kills the nodes' processes, and waits for the rest of their logs. Call it after the event loop has ended. */

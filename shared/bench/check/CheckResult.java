@@ -19,12 +19,14 @@ import java.util.stream.Stream;
  *
  * @param series the runs of each main {@link RunSeries} by seed, and then the findings of the others.
  *     Costs are measured on the first.
+ * @param remarks what a pass must say about the machine's load
  * @param isInterrupted whether the check was stopped early. It may then have no runs at all.
  * @param explanation is present only if {@link Explanations#of} has found one
  */
 public record CheckResult(
         CheckRequest request,
         List<List<Run>> series,
+        List<String> remarks,
         Duration elapsed,
         boolean isInterrupted,
         Optional<Found> explanation) {
@@ -123,6 +125,6 @@ public record CheckResult(
                         .map(run -> run == replaced ? run.with(outcome) : run)
                         .toList())
                 .toList();
-        return new CheckResult(request, amended, elapsed, isInterrupted, explanation);
+        return new CheckResult(request, amended, remarks, elapsed, isInterrupted, explanation);
     }
 }

@@ -3,7 +3,6 @@ package bench.check;
 import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.check.StopRule.When;
-import bench.checker.Anomaly;
 import bench.run.OutOfMemory;
 import bench.run.Outcome;
 import bench.run.Proof;
@@ -15,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
@@ -34,6 +35,11 @@ public final class Checks {
     private final CheckRequest request;
     private final Monitor monitor;
     private final Map<RunSeries, List<Run>> finished = Collections.synchronizedMap(new LinkedHashMap<>());
+    private final Queue<Undecided> toRepeat = new ConcurrentLinkedQueue<>();
+    private final List<String> remarks = new ArrayList<>();
+    private volatile Optional<Run> stillUndecided = Optional.empty();
+
+    private record Undecided(Run run, Batch batch, boolean reportsSource) {}
 
     private Checks(Plan plan, Monitor monitor) {
         this.plan = plan;
@@ -54,11 +60,14 @@ public final class Checks {
         int lanes = request.subject().runner().smallRunsAtOnce();
         if (lanes > 0 && plan.runs(Phase.SMALL_RUNS) > 0) {
             new ConcurrentRuns(lanes).run(this::runMainPhases, smallJobs(), this::isOver);
+            repeatUndecided(Turn.ALONE);
         } else {
             runPhases(_ -> true, Turn.ALONE);
         }
+        Omission.byLoad(request, runsSoFar()).ifPresent(remarks::add);
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-        return new CheckResult(request, Selection.of(finished), elapsed, monitor.isStopped(), Optional.empty());
+        return new CheckResult(
+                request, Selection.of(finished), List.copyOf(remarks), elapsed, monitor.isStopped(), Optional.empty());
     }
 
     private void runMainPhases(Turn turn) {
@@ -92,7 +101,34 @@ public final class Checks {
     }
 
     private boolean isOver() {
-        return monitor.isStopped() || runsSoFar().anyMatch(Run::failed);
+        boolean cannotStart =
+                stillUndecided.map(Run::outcome).filter(Outcome::hasNodeFailure).isPresent();
+        return monitor.isStopped() || cannotStart || runsSoFar().anyMatch(Run::failed);
+    }
+
+    /** Repeats the runs that load has left undecided, one at a time, until one shows that the check cannot pass. */
+    private void repeatUndecided(Turn turn) {
+        if (toRepeat.isEmpty() || isOver()) {
+            return;
+        }
+        turn.awaitIdleMachine();
+        while (!toRepeat.isEmpty() && stillUndecided.isEmpty() && !isOver()) {
+            Undecided next = toRepeat.remove();
+            Run first = next.run();
+            var maker = new SeedRun(request, next.batch(), Turn.ALONE, next.reportsSource());
+            Run kept = stopIfEmpty(maker.run(first.seed()))
+                    .filter(repeat -> BusyMachine.isReplacedBy(first, repeat))
+                    .orElse(first);
+            finished.compute(
+                    next.batch().series(),
+                    (_, runs) ->
+                            runs.stream().map(run -> run == first ? kept : run).toList());
+            stillUndecided = Optional.of(kept).filter(Run::wasCrowdedOut);
+            if (stillUndecided.isEmpty() && !kept.failed()) {
+                remarks.add("seed " + first.seed() + " failed while the machine was busy ("
+                        + BusyMachine.seenIn(first.outcome()) + "), but not when it was repeated alone");
+            }
+        }
     }
 
     private void runPhase(Phase phase, Turn turn) {
@@ -103,7 +139,9 @@ public final class Checks {
                 continue;
             }
             List<Run> runs = runBatch(batch.limitedTo(maxSeeds), turn, () -> progress.accept(1));
-            if (monitor.isStopped() || endsPhase(runs.getLast())) {
+            boolean hadUndecided = !toRepeat.isEmpty();
+            repeatUndecided(turn);
+            if (monitor.isStopped() || (hadUndecided && isOver()) || endsPhase(runs.getLast())) {
                 return;
             }
             if (request.stop() == When.SEED_FAILS && runs.getLast().failed()) {
@@ -120,7 +158,8 @@ public final class Checks {
                 request.subject().runner().parallelism(),
                 seed -> stopIfEmpty(maker.run(seed)).map(run -> trimmed(run, batch, lowestFailingSeed)),
                 run -> monitor.isStopped() || endsBatch(run.orElseThrow(), batch.series()),
-                run -> !monitor.isStopped() && mayHaveBeenCrowdedOut(run.orElseThrow()),
+                run -> !monitor.isStopped()
+                        && OutOfMemory.ended(run.orElseThrow().outcome()),
                 afterEachRun);
         List<Run> runs = made.stream().flatMap(Optional::stream).toList();
         if (runs.isEmpty()) {
@@ -133,6 +172,9 @@ public final class Checks {
                 chosen,
                 (earlier, later) ->
                         Stream.concat(earlier.stream(), later.stream()).toList());
+        chosen.stream()
+                .filter(Run::wasCrowdedOut)
+                .forEach(run -> toRepeat.add(new Undecided(run, batch, maker.reportsSource())));
         return chosen;
     }
 
@@ -141,12 +183,6 @@ public final class Checks {
             monitor.stop();
         }
         return run;
-    }
-
-    /** Seeds that run side by side share the memory and the cores. */
-    private static boolean mayHaveBeenCrowdedOut(Run run) {
-        Stream<String> anomalies = run.outcome().anomalies().stream().map(Anomaly::type);
-        return OutOfMemory.ended(run.outcome()) || (run.failed() && anomalies.anyMatch(Outcome.BUSY_MACHINE::equals));
     }
 
     /** Drops the history and the trace, unless an explanation or a report may need them. */
@@ -164,6 +200,9 @@ public final class Checks {
     }
 
     private boolean endsBatch(Run run, RunSeries series) {
+        if (run.wasCrowdedOut()) {
+            return false; // Its repeat may pass, and then the check needs the other seeds.
+        }
         if (!series.isMain()) {
             return run.failed() || (series.proof() == Proof.OVERLAP && run.isOwnRunWithWarning());
         }
@@ -175,7 +214,7 @@ public final class Checks {
     }
 
     private boolean endsPhase(Run last) {
-        if (!last.isMain()) {
+        if (!last.isMain() || last.wasCrowdedOut()) {
             return last.failed();
         }
         return switch (request.stop()) {

@@ -32,11 +32,6 @@ final class ConcurrentRuns {
 
         /** Waits for the small runs, if they have begun, because they would disturb a measurement. */
         default void awaitIdleMachine() {}
-
-        /** Whether small runs would go on beside a run that starts now. */
-        default boolean isShared() {
-            return false;
-        }
     }
 
     private final CountDownLatch mainIsUp = new CountDownLatch(1);
@@ -109,11 +104,6 @@ final class ConcurrentRuns {
             if (mainIsUp.getCount() == 0) {
                 small.forEach(ConcurrentRuns::await);
             }
-        }
-
-        @Override
-        public boolean isShared() {
-            return !small.stream().allMatch(Future::isDone);
         }
     }
 

@@ -7,6 +7,7 @@ import bench.run.Strictness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Says whether a request asks for less than a plain check. Only then may its plan lack any run of one. */
 public final class Omission {
@@ -53,6 +54,17 @@ public final class Omission {
         }
         return Optional.of("left out: the small runs and the rest of a plain check. To get them, remove "
                 + String.join(", ", causes));
+    }
+
+    /** A small run finds a race by its timing, so one that found nothing on a busy machine has not done its work. */
+    static Optional<String> byLoad(CheckRequest request, Stream<Run> runs) {
+        long hindered = runs.filter(run -> run.phase() == Phase.SMALL_RUNS && !request.isSimulated())
+                .filter(run -> run.load().isPresent() || run.outcome().stats().invocations() == 0)
+                .count();
+        String text =
+                "left out: " + hindered + " of the small runs, which could not look for races on so busy a machine."
+                        + " To get them, close other programs, or check with --jobs 1";
+        return hindered == 0 ? Optional.empty() : Optional.of(text);
     }
 
     private static Optional<String> withoutStage(CheckRequest request) {

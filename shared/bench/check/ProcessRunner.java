@@ -56,11 +56,14 @@ public record ProcessRunner(
 
     @Override
     public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
-        WireListener listener = new Both(listeners.apply(seed), new EndOfInit(whenUp));
-        Optional<ResultsFolder> results = folder.get();
-        Optional<Outcome> outcome =
-                results.isPresent() ? runAndKeep(trial, seed, results.get(), listener) : run(trial, seed, listener);
-        return outcome.map(judged -> inspectsNode ? Simulation.withHazards(judged, hazards, trial) : judged);
+        try (LoadMeter meter = LoadMeter.start()) {
+            WireListener listener = new Both(listeners.apply(seed), new EndOfInit(meter, whenUp));
+            Optional<ResultsFolder> results = folder.get();
+            Optional<Outcome> outcome =
+                    results.isPresent() ? runAndKeep(trial, seed, results.get(), listener) : run(trial, seed, listener);
+            return outcome.map(judged -> inspectsNode ? Simulation.withHazards(judged, hazards, trial) : judged)
+                    .map(judged -> meter.warning().map(judged::with).orElse(judged));
+        }
     }
 
     private Optional<Outcome> runAndKeep(Trial trial, long seed, ResultsFolder results, WireListener listener) {
@@ -80,10 +83,11 @@ public record ProcessRunner(
     }
 
     /** The clients send nothing but {@code init} until every node has replied to it. */
-    private record EndOfInit(Runnable whenUp) implements WireListener {
+    private record EndOfInit(LoadMeter meter, Runnable whenUp) implements WireListener {
         @Override
         public void sent(long id, Message message) {
             if (message.src().startsWith("c") && !"init".equals(message.type())) {
+                meter.nodesAreUp();
                 whenUp.run();
             }
         }

@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.checker.Anomaly;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.RunOptions;
@@ -10,15 +11,19 @@ import bench.task.TaskWorkload;
 import bench.workload.AdministeredWorkload;
 import bench.workload.MachineWorkload;
 import bench.workload.Workload;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A finished run.
  *
  * @param isMain whether it belongs to a {@linkplain RunSeries#isMain main series}
  * @param options the options of {@code check} that, with {@code --seed}, replay it
+ * @param load is present if the machine was busy
  */
-public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, Outcome outcome) {
+public record Run(
+        Phase phase, boolean isMain, Trial trial, RunOptions options, Outcome outcome, Optional<Anomaly> load) {
     public long seed() {
         return outcome.seed();
     }
@@ -32,12 +37,18 @@ public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, 
         return !isMain && !failed() && !outcome.anomalies().isEmpty();
     }
 
-    /** A state machine's violation is harder to decide than a correct run, so no other seed can vouch for this one. */
+    /** Whether the machine's load has left this run undecided. */
+    public boolean wasCrowdedOut() {
+        return load.filter(outcome.anomalies()::contains).isPresent();
+    }
+
+    /** No other seed can vouch for such a run. A state machine's violation is harder to decide than a correct run. */
     public boolean isUndecided() {
         Workload<?> workload = TaskWorkload.withoutTask(trial.workload());
         Workload<?> judged = workload instanceof AdministeredWorkload<?> administered ? administered.base() : workload;
-        return judged instanceof MachineWorkload
-                && !outcome.opinion().findings().undecided().isEmpty();
+        return wasCrowdedOut()
+                || (judged instanceof MachineWorkload
+                        && !outcome.opinion().findings().undecided().isEmpty());
     }
 
     public Failure asFailure() {
@@ -51,18 +62,19 @@ public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, 
         }
         return limits.stream()
                 .flatMap(limit -> limit.check(outcome).stream())
-                .findFirst()
+                .min(Comparator.comparing(BusyMachine::isLate))
                 .map(missed -> new Run(
                         phase,
                         isMain,
                         trial,
                         options.followedBy(RunLimit.addedTo(List.of(), limits)),
-                        outcome.with(missed)))
+                        outcome.with(missed),
+                        load))
                 .orElse(this);
     }
 
     Run with(Outcome other) {
-        return new Run(phase, isMain, trial, options, other);
+        return new Run(phase, isMain, trial, options, other, load);
     }
 
     /**

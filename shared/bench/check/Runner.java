@@ -8,7 +8,8 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Runner {
     /**
-     * Returns the outcome, or nothing if the JVM is shutting down.
+     * Returns the outcome, or nothing if the JVM is shutting down. It warns of {@link Outcome#BUSY_MACHINE} if the
+     * machine was busy, and {@link BusyMachine} decides what follows.
      *
      * @param inspectsNode whether to add the checks that one seed is enough for, such as determinism
      */

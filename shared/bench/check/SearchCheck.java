@@ -58,14 +58,14 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
         List<List<Run>> runs = found.failure()
                 .map(failure -> List.of(List.of(asRun(failure, request))))
                 .orElse(official.series());
-        var result = new CheckResult(request, runs, elapsed, monitor.isStopped(), Optional.empty());
+        var result = new CheckResult(request, runs, List.of(), elapsed, monitor.isStopped(), Optional.empty());
         return new SearchCheck(result.isCutShort() ? found.vacuous(CheckResult.INTERRUPTED) : found, flaws, result);
     }
 
     private static Run asRun(Failure failure, CheckRequest request) {
         String schedule = failure.trial().schedule().orElseThrow().toString();
         RunOptions options = request.options().followedBy(List.of(SCHEDULE, schedule));
-        return new Run(Phase.SEARCH, true, failure.trial(), options, failure.outcome());
+        return new Run(Phase.SEARCH, true, failure.trial(), options, failure.outcome(), Optional.empty());
     }
 
     /** Returns the faults that the user asked for, or else all that the stage must survive. */

@@ -3,15 +3,15 @@ package bench.check;
 import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.checker.Anomaly;
-import bench.run.MachineLoad;
+import bench.checker.AnomalyTrait;
 import bench.run.OperationCounts;
 import bench.run.Outcome;
-import bench.run.ProcessNotes;
 import bench.run.Proof;
 import bench.run.Ruling;
 import bench.run.RunOptions;
 import bench.run.Strictness;
 import bench.run.Trial;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,8 +21,12 @@ import java.util.Optional;
  * @param reportsSource whether a seed that inspects the node also gets the subject's source anomalies
  */
 record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSource) {
-    /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
     Optional<Run> run(long seed) {
+        return confirmed(seed).map(BusyMachine::judge);
+    }
+
+    /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
+    private Optional<Run> confirmed(long seed) {
         RunSeries series = batch.series();
         Optional<Run> run = make(series.trial(seed), series.options(seed), seed)
                 .map(made -> ruled(
@@ -60,12 +64,26 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         boolean hasLimits = batch.series().isMain() && trial == request.trials().getFirst();
         boolean needsIdleMachine = SideBySide.hasLatencyLimit(trial)
                 || (hasLimits && !request.limits().isEmpty());
-        Optional<Outcome> made =
-                needsIdleMachine ? runAlone(trial, seed, inspectsNode) : runBesideOthers(trial, seed, inspectsNode);
+        if (needsIdleMachine) {
+            turn.awaitIdleMachine();
+        }
+        Runnable whenUp = needsIdleMachine ? () -> {} : turn::nodesAreUp;
+        Optional<Outcome> made = request.subject().runner().run(trial, seed, inspectsNode, whenUp);
         if (made.isEmpty()) {
             return Optional.empty();
         }
-        var run = new Run(batch.phase(), batch.series().isMain(), trial, options, made.get());
+        var found = new ArrayList<>(made.get().anomalies());
+        Optional<Anomaly> load = found.stream()
+                .filter(anomaly -> anomaly.type().equals(Outcome.BUSY_MACHINE))
+                .findFirst();
+        load.ifPresent(found::remove);
+        var run = new Run(
+                batch.phase(),
+                batch.series().isMain(),
+                trial,
+                options,
+                made.get().withOnly(found),
+                load);
         Run limited = hasLimits ? run.within(request.limits()) : run;
         Outcome outcome = limited.outcome();
         if (inspectsNode && reportsSource) {
@@ -76,20 +94,6 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         return Optional.of(limited.with(outcome));
     }
 
-    private Optional<Outcome> runAlone(Trial trial, long seed, boolean inspectsNode) {
-        turn.awaitIdleMachine();
-        return request.subject().runner().run(trial, seed, inspectsNode, () -> {});
-    }
-
-    /** Repeats the run alone if the small runs beside it may have made it fail. */
-    private Optional<Outcome> runBesideOthers(Trial trial, long seed, boolean inspectsNode) {
-        boolean isShared = turn.isShared();
-        Optional<Outcome> made = request.subject().runner().run(trial, seed, inspectsNode, turn::nodesAreUp);
-        boolean mayHaveBeenCrowdedOut =
-                isShared && made.filter(MachineLoad::canExplain).isPresent();
-        return mayHaveBeenCrowdedOut ? runAlone(trial, seed, inspectsNode) : made;
-    }
-
     /** A small or extra run is never vacuous, because it cannot pass a node anyway. */
     private Run ruled(Run run, Proof proof, Strictness strictness) {
         if (run.isMain() || run.phase() == Phase.STRESS_RUNS) {
@@ -97,7 +101,14 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         }
         Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS
                 ? run.outcome()
-                : ProcessNotes.withoutSlowness(run.outcome());
+                : withoutDeadlines(run.outcome());
         return run.with(Ruling.on(outcome, proof, strictness).withoutRemarks());
+    }
+
+    /** A program's small runs share the machine and delay messages, so its official runs judge start-up and speed. */
+    private static Outcome withoutDeadlines(Outcome outcome) {
+        return outcome.withOnly(outcome.anomalies().stream()
+                .filter(anomaly -> outcome.stats().invocations() > 0 && !AnomalyTrait.LATE.appliesTo(anomaly.type()))
+                .toList());
     }
 }

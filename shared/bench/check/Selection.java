@@ -44,6 +44,8 @@ final class Selection {
         for (List<Run> runs : others) {
             if (runs.getFirst().phase() == Phase.STRESS_RUNS && CheckResult.verdictOf(runs) == Verdict.VACUOUS) {
                 kept.add(runs);
+            } else if (runs.stream().anyMatch(Run::wasCrowdedOut)) {
+                kept.add(runs.stream().filter(Run::wasCrowdedOut).toList());
             } else {
                 Stream<Run> news = runs.stream().filter(run -> !known.containsAll(anomalyTypes(run)));
                 news.findFirst().ifPresent(run -> {
@@ -73,7 +75,8 @@ final class Selection {
                 false,
                 chosen.trial().with(strictness),
                 chosen.options(),
-                Ruling.on(chosen.outcome().withOnly(found), Proof.EVERYTHING, strictness));
+                Ruling.on(chosen.outcome().withOnly(found), Proof.EVERYTHING, strictness),
+                chosen.load());
     }
 
     private static List<String> anomalyTypes(Run run) {

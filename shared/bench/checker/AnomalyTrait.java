@@ -22,34 +22,49 @@ public enum AnomalyTrait {
     EARLY_CONFIRMATION,
     /** The judge finds it by reading the source, so there is no run to replay. */
     FOUND_IN_SOURCE,
+    /** A reply or a value came late, or a request did not succeed. A busy machine can cause that. */
+    LATE,
+    /** The nodes had not finished their work when the judge looked. A busy machine can cause that, as can a race. */
+    UNFINISHED,
     /** The checker could not judge a rule. That is a warning under any model, and no task may allow it. */
     UNDECIDED;
 
     // Generated from the catalogue by WRITE_ANOMALIES=1 ./jbang test AnomalyCatalogTest; do not edit
     private static final Map<String, List<AnomalyTrait>> BY_ANOMALY = Map.ofEntries(
-            entry("unanswered", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
-            entry("never-read", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES)),
-            entry("only-empty-polls", List.of(NEEDS_FULL_RUN)),
-            entry("nothing-read", List.of(NEEDS_FULL_RUN)),
-            entry("nothing-shared", List.of(NEEDS_FULL_RUN)),
+            entry("diverged", List.of(UNFINISHED)),
+            entry("unanswered", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL, LATE)),
+            entry("lost", List.of(UNFINISHED)),
+            entry("never-read", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES, LATE)),
+            entry("too slow", List.of(LATE)),
+            entry("wrong final read", List.of(UNFINISHED)),
+            entry("unseen", List.of(UNFINISHED)),
+            entry("only-empty-polls", List.of(NEEDS_FULL_RUN, UNFINISHED)),
+            entry("committed-offset-unseen", List.of(UNFINISHED)),
+            entry("forgotten-write", List.of(UNFINISHED)),
+            entry("nothing-read", List.of(NEEDS_FULL_RUN, UNFINISHED)),
+            entry("nothing-shared", List.of(NEEDS_FULL_RUN, UNFINISHED)),
             entry("cycle-search-timeout", List.of(UNDECIDED)),
-            entry("no leader", List.of(STALL)),
-            entry("unstable leader", List.of(STALL)),
-            entry("no failover", List.of(NOT_ABOUT_VALUES, STALL)),
-            entry("members not replaced", List.of(STALL)),
+            entry("no leader", List.of(STALL, UNFINISHED)),
+            entry("unstable leader", List.of(STALL, UNFINISHED)),
+            entry("no failover", List.of(NOT_ABOUT_VALUES, STALL, UNFINISHED)),
+            entry("members not replaced", List.of(STALL, UNFINISHED)),
             entry("no catch-up", List.of(EARLY_CONFIRMATION)),
-            entry("stranded shard", List.of(STALL)),
-            entry("locked key", List.of(STALL)),
+            entry("stranded shard", List.of(STALL, UNFINISHED)),
+            entry("locked key", List.of(STALL, UNFINISHED)),
             entry("false move", List.of(EARLY_CONFIRMATION)),
-            entry("needless abort", List.of(STALL)),
-            entry("never ok", List.of(NEEDS_FULL_RUN, STALL)),
+            entry("needless abort", List.of(STALL, UNFINISHED)),
+            entry("leftover data", List.of(UNFINISHED)),
+            entry("never ok", List.of(NEEDS_FULL_RUN, STALL, LATE)),
             entry("malformed answer", List.of(NOT_ABOUT_VALUES)),
-            entry("unavailable", List.of(ABOUT_PROGRESS)),
-            entry("mostly unanswered", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES, STALL)),
-            entry("unresponsive", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
-            entry("out of service", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL)),
+            entry("unavailable", List.of(ABOUT_PROGRESS, LATE)),
+            entry("mostly unanswered", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES, STALL, LATE)),
+            entry("unresponsive", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL, LATE)),
+            entry("out of service", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL, LATE)),
+            entry("late answer", List.of(LATE)),
+            entry("late request", List.of(LATE)),
             entry("hazard", List.of(FOUND_IN_SOURCE)),
-            entry("jbang run fails", List.of(FOUND_IN_SOURCE)));
+            entry("jbang run fails", List.of(FOUND_IN_SOURCE)),
+            entry("silent nodes", List.of(LATE)));
 
     /** Returns whether the anomaly of this name has this trait. */
     public boolean appliesTo(String anomaly) {

@@ -14,6 +14,7 @@ import bench.run.Outcome;
 import bench.run.Outcome.Stats;
 import bench.run.Verdict;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -102,7 +103,7 @@ public record CheckSummary(
                 log(result),
                 StrictnessNote.failsOnlyHere(result.anomalies()),
                 operations > 0 ? perOperation(all, Stats::oks) : null,
-                remarks(all),
+                remarks(result),
                 seeds,
                 latencies(measured),
                 whyVacuous(result, vacuous),
@@ -122,7 +123,9 @@ public record CheckSummary(
     /** A seed that fails in one trial has shown something, so it does not count as vacuous in another. */
     private static List<Outcome> vacuous(CheckResult result) {
         Set<Long> failing = result.runs().filter(Run::failed).map(Run::seed).collect(Collectors.toSet());
-        return result.outcomes()
+        return result.runs()
+                .sorted(Comparator.comparing(run -> !run.isUndecided()))
+                .map(Run::outcome)
                 .filter(outcome -> outcome.verdict() == Verdict.VACUOUS && !failing.contains(outcome.seed()))
                 .toList();
     }
@@ -147,16 +150,17 @@ public record CheckSummary(
      * Returns the first remark of each kind, from the runs that did not fail. A failed run still says which step
      * rules did not apply, because the mistake may lie with one of those.
      */
-    private static List<String> remarks(List<Outcome> outcomes) {
+    private static List<String> remarks(CheckResult result) {
         var byKind = new LinkedHashMap<String, String>();
-        for (Outcome outcome : outcomes) {
+        for (Outcome outcome : result.outcomes().toList()) {
             Outcome shown = outcome.verdict() == Verdict.FAIL ? outcome.withoutRemarks() : outcome;
             for (String remark : shown.opinion().remarks()) {
                 String kind = DETAILS_OF_REMARK.matcher(remark).replaceAll("");
                 byKind.putIfAbsent(kind, "in seed " + outcome.seed() + ", " + Excerpt.kept(remark));
             }
         }
-        return List.copyOf(byKind.values());
+        List<String> aboutLoad = result.verdict() == Verdict.PASS ? result.remarks() : List.of();
+        return Stream.concat(byKind.values().stream(), aboutLoad.stream()).toList();
     }
 
     private static List<String> log(CheckResult result) {

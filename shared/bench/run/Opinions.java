@@ -179,7 +179,10 @@ public final class Opinions {
         for (var failure : run.engine().incidents().failures()) {
             anomalies.add(
                     switch (failure.reason()) {
-                        case MISCONDUCT -> Anomaly.fails(Outcome.NODE_FAILURE, 1, failure.text());
+                        case MISCONDUCT ->
+                            run.startUpTimeouts().contains(failure.text())
+                                    ? new Symptom.Late().fails(Outcome.NODE_FAILURE, failure.text())
+                                    : Anomaly.fails(Outcome.NODE_FAILURE, 1, failure.text());
                         case RUNAWAY -> new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure.text());
                         case FULL_DISK -> new Symptom.FullDisk().fails(Outcome.NODE_FAILURE, failure.text());
                         case INVARIANT -> new Symptom.BrokenInvariant().fails(Outcome.NODE_FAILURE, failure.text());

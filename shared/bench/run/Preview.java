@@ -37,7 +37,7 @@ public record Preview(Outcome outcome, long originNanos, long setUpNanos, long e
             Duration deadline,
             LongPredicate stopsAt) {
         Engine engine = Engines.seeded(nodes, trial, seed, trace);
-        var run = new WorkloadRun<>(engine, workload, trial, "");
+        var run = new WorkloadRun<>(engine, workload, trial);
         var time = (VirtualTime) engine.loop();
         Runnable mainPhase = () -> {
             time.beforeEachStep(() -> {

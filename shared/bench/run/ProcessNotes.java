@@ -1,28 +1,22 @@
 package bench.run;
 
+import bench.backend.ProcessNode;
 import bench.checker.Anomaly;
-import bench.history.History;
 import bench.history.Op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import node.RpcError;
 
 /** Says what the verdict on a run of processes would hide: that few operations succeeded, or that a node fell silent. */
 public final class ProcessNotes {
-    private static final String SILENT_NODES = "silent nodes";
+    public static final String SILENT_NODES = "silent nodes";
 
-    static final Set<String> DEPEND_ON_SPEED = Set.of(
-            SILENT_NODES,
-            "late answer",
-            "late request",
-            "unavailable",
-            "unanswered",
-            "mostly unanswered",
-            Liveness.UNRESPONSIVE,
-            Refusals.OUT_OF_SERVICE);
+    private static final int LAST_LINES = 8;
+
+    private static final String NO_REPLY_TO_INIT =
+            "a node must start and reply to init within that time. If it starts quickly, check that it ends each"
+                    + " message with a newline, and flushes stdout";
 
     /** Two mistakes look alike from outside, and are so common that they are named. */
     private static final String NO_REPLY_AT_ALL =
@@ -31,37 +25,25 @@ public final class ProcessNotes {
 
     private ProcessNotes() {}
 
-    /** @param errorOutput gives the last lines that a node wrote to stderr */
-    static Outcome addedTo(Outcome outcome, Optional<String> silentNode, Function<String, List<String>> errorOutput) {
+    static Outcome addedTo(Outcome outcome, WorkloadRun<?> run, List<ProcessNode> nodes) {
         if (outcome.hasNodeFailure()) {
-            return outcome;
+            boolean hasInitTimedOut =
+                    run.dispatcher() == null && !run.startUpTimeouts().isEmpty();
+            return hasInitTimedOut ? outcome.with(Anomaly.warns(SILENT_NODES, 1, NO_REPLY_TO_INIT)) : outcome;
         }
         var notes = new ArrayList<String>();
         if (gotNoReply(outcome)) {
             notes.add(NO_REPLY_AT_ALL);
         }
-        silentNode.filter(node -> !errorOutput.apply(node).isEmpty()).ifPresent(node -> {
-            notes.add(node + " stopped replying. Its last error output:");
-            notes.addAll(errorOutput.apply(node));
+        run.silentNode().ifPresent(id -> {
+            List<String> lines = nodes.get(run.engine().nodeIds().indexOf(id)).lastLogLines();
+            if (!lines.isEmpty()) {
+                notes.add(id + " stopped replying. Its last error output:");
+                notes.addAll(lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+            }
         });
         Outcome noted = unavailability(outcome).map(outcome::remarking).orElse(outcome);
         return notes.isEmpty() ? noted : noted.with(Anomaly.warns(SILENT_NODES, 1, String.join("\n", notes)));
-    }
-
-    /** Returns a small run without the anomalies that a slow machine can cause. The official runs judge those. */
-    public static Outcome withoutSlowness(Outcome outcome) {
-        boolean isDoubtful = outcome.stats().invocations() == 0
-                || timedOutInFinalPhase(outcome.history())
-                || outcome.anomalies().stream()
-                        .anyMatch(anomaly -> anomaly.type().equals(Outcome.BUSY_MACHINE));
-        return outcome.withOnly(outcome.anomalies().stream()
-                .filter(anomaly -> !isDoubtful && !DEPEND_ON_SPEED.contains(anomaly.type()))
-                .toList());
-    }
-
-    /** A node that is this far behind may not have passed on its values yet, so the other final reads prove nothing. */
-    private static boolean timedOutInFinalPhase(History<?> history) {
-        return history.ops().stream().skip(history.finalPhase()).anyMatch(op -> op.isError(RpcError.TIMEOUT));
     }
 
     private static boolean gotNoReply(Outcome outcome) {

@@ -3,14 +3,12 @@ package bench.run;
 import bench.backend.DataDirectories;
 import bench.backend.ProcessNode;
 import bench.backend.WireListener;
-import bench.checker.Anomaly;
 import bench.process.Children;
 import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import node.RealTimeLoop;
-import sim.engine.Clients;
 import sim.engine.DiskQuota;
 import sim.engine.Engine;
 import sim.event.Recorder;
@@ -20,8 +18,6 @@ import sim.nemesis.Nemesis;
 /** Runs a trial in real time, on nodes that are processes. Everything else is as in {@link Simulation}. */
 public final class ProcessRun<A> {
     private static final long LOOK_EVERY_NANOS = 200_000_000;
-    private static final String INIT_TIMEOUT_ADVICE =
-            ". Check that it is not stuck, ends each message with a newline, and flushes stdout";
     private static final long MAX_TRACE_BYTES = 200_000_000;
 
     private final RealTimeLoop loop;
@@ -29,14 +25,11 @@ public final class ProcessRun<A> {
     private final WorkloadRun<A> workloadRun;
     private final List<ProcessNode> nodes = new ArrayList<>();
     private final DataDirectories disks = new DataDirectories();
-    private final SlowStart slowStart = new SlowStart(nodes);
-    private final OtherPrograms others = new OtherPrograms();
-    private long latestNanos; // how much later than asked for the bench's own timer went off
 
     private ProcessRun(RealTimeLoop loop, Engine engine, Workload<A> workload, Trial trial) {
         this.loop = loop;
         this.engine = engine;
-        this.workloadRun = new WorkloadRun<>(engine, workload, trial, INIT_TIMEOUT_ADVICE);
+        this.workloadRun = new WorkloadRun<>(engine, workload, trial);
     }
 
     /**
@@ -79,17 +72,13 @@ public final class ProcessRun<A> {
             Recorder recorder) {
         var loop = new RealTimeLoop(() -> {});
         var run = new ProcessRun<>(loop, Engines.realTime(loop, trial, seed, recorder), workload, trial);
-        Optional<Anomaly> lateInit = Optional.empty();
         try {
-            if (run.start(command, listener)) {
-                loop.submit(List.of(() -> run.watch(0), () -> {
-                    loop.after(Clients.INIT_TIMEOUT.toNanos() / 2, run.slowStart::sample);
-                    run.workloadRun.run(run::runOperations);
-                    loop.close();
-                }));
-                loop.run();
-                lateInit = run.workloadRun.hasInitTimedOut() ? run.slowStart.warning() : Optional.empty();
-            }
+            run.createNodes(command, listener);
+            loop.submit(List.of(() -> run.watch(0), () -> {
+                run.workloadRun.run(run::runOperations);
+                loop.close();
+            }));
+            loop.run();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while nodes were running", e);
@@ -101,26 +90,14 @@ public final class ProcessRun<A> {
         if (Children.areEnding()) {
             return Optional.empty();
         }
-        var load = new MachineLoad(run.latestNanos / 1_000_000, run.others.share(loop.nanoTime()));
-        var outcome = ProcessNotes.addedTo(
-                load.appliedTo(Opinions.outcome(seed, run.workloadRun)),
-                run.workloadRun.silentNode(),
-                run.workloadRun::lastLogLines);
-        return Optional.of(lateInit.map(outcome::with).orElse(outcome));
+        return Optional.of(ProcessNotes.addedTo(Opinions.outcome(seed, run.workloadRun), run.workloadRun, run.nodes));
     }
 
-    private boolean start(List<String> command, WireListener listener) {
+    private void createNodes(List<String> command, WireListener listener) {
         engine.createServersWith(id -> {
             nodes.add(new ProcessNode(engine, loop, id, command, disks, listener, workloadRun::isWorker));
             return nodes.getLast();
         });
-        for (var id : engine.nodeIds()) {
-            engine.start(id);
-            if (engine.incidents().hasFailures()) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Faults of nodes end on time, or the last clients of a stopped process would wait for five real seconds. */
@@ -139,14 +116,8 @@ public final class ProcessRun<A> {
         if (lateNanos < LOOK_EVERY_NANOS) nodes.forEach(ProcessNode::checkProgress);
         checkDiskQuota();
         long dueNanos = loop.nanoTime() + LOOK_EVERY_NANOS;
-        boolean isAtWork = workloadRun.dispatcher() != null; // to start nodes makes any machine busy
         if (engine.incidents().hasFailures()) loop.close();
-        else
-            loop.after(LOOK_EVERY_NANOS, () -> {
-                long nowLateNanos = loop.nanoTime() - dueNanos;
-                if (isAtWork) latestNanos = Math.max(latestNanos, nowLateNanos);
-                watch(nowLateNanos);
-            });
+        else loop.after(LOOK_EVERY_NANOS, () -> watch(loop.nanoTime() - dueNanos));
     }
 
     private void checkDiskQuota() {

@@ -49,7 +49,7 @@ public record Ruling(List<Anomaly> anomalies, List<String> remarks) {
                 of(outcome.anomalies(), Optional.empty(), proof, strictness).anomalies());
     }
 
-    private static Anomaly asWarning(Anomaly found, String reason) {
+    public static Anomaly asWarning(Anomaly found, String reason) {
         return new Anomaly(found.type(), found.count(), found.text() + reason, Severity.WARNS, found.evidence());
     }
 }

@@ -1,25 +1,19 @@
 package bench.run;
 
 import bench.history.Installation;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import sim.engine.Engine;
 
-/** Reads the nodes' logs during a run. It keeps the first and last lines and all installations, and warns of stack traces. */
+/** Reads the nodes' logs during a run. It keeps the first lines and all installations, and warns of stack traces. */
 final class RunLog {
     private static final int MAX_LINES = 200;
-    private static final int LAST_LINES = 8;
     private static final int MAX_INSTALLATIONS = 1_000_000;
 
     private final Engine engine;
     private final StackTraces stackTraces = new StackTraces();
     private final List<String> lines = new ArrayList<>();
-    private final Map<String, Deque<String>> lastLinesByNode = new HashMap<>();
     private final List<Installation> installations = new ArrayList<>();
 
     RunLog(Engine engine) {
@@ -36,24 +30,9 @@ final class RunLog {
                 Installation.in(incarnation <= 1 ? id : id + " in incarnation " + incarnation, line);
         if (installation.isPresent() && installations.size() < MAX_INSTALLATIONS) {
             installations.add(installation.get());
-        } else if (installation.isEmpty()) {
-            keep(id, line);
-        }
-    }
-
-    private void keep(String id, String line) {
-        if (lines.size() < MAX_LINES) {
+        } else if (installation.isEmpty() && lines.size() < MAX_LINES) {
             lines.add(id + ": " + line);
         }
-        Deque<String> last = lastLinesByNode.computeIfAbsent(id, _ -> new ArrayDeque<>());
-        last.add(line);
-        if (last.size() > LAST_LINES) {
-            last.remove();
-        }
-    }
-
-    List<String> lastLines(String node) {
-        return List.copyOf(lastLinesByNode.getOrDefault(node, new ArrayDeque<>()));
     }
 
     List<Installation> installations() {

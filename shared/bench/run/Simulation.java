@@ -70,7 +70,7 @@ public final class Simulation {
                     }
                     var engine = Engines.seeded(nodes, trial, seed, recorder);
                     beforeItBegins.accept(engine.loop());
-                    var run = new WorkloadRun<>(engine, workload, trial, "");
+                    var run = new WorkloadRun<>(engine, workload, trial);
                     Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
                     return Optional.of(Opinions.outcome(seed, run));
                 })
@@ -98,7 +98,7 @@ public final class Simulation {
             Scheduler scheduler,
             Recorder recorder) {
         var engine = Engines.scheduled(nodes, trial, seed, scheduler, recorder);
-        var run = new WorkloadRun<>(engine, workload, trial, "");
+        var run = new WorkloadRun<>(engine, workload, trial);
         Engines.run(engine, () -> run.run(() -> new Waves<>(run, scheduler).run()));
         return Opinions.outcome(seed, run);
     }

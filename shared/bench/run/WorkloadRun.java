@@ -9,6 +9,7 @@ import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Workload;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,23 +41,20 @@ final class WorkloadRun<A> {
     private final Workload<A> workload;
     private final Trial trial;
     private final RunLog log;
-    private final String initTimeoutAdvice;
+    private final Set<String> startUpTimeouts = new HashSet<>();
     private final Optional<StepJudge> steps;
     private Dispatcher<A> dispatcher;
     private ClientPool<A> clients;
     private long originNanos;
     private long mainPhaseStartNanos;
     private List<String> remarks = List.of();
-    private boolean hasInitTimedOut;
     private boolean isComplete;
 
-    /** The advice is appended to the message about a node that does not reply to {@code init}. */
-    WorkloadRun(Engine engine, Workload<A> workload, Trial trial, String initTimeoutAdvice) {
+    WorkloadRun(Engine engine, Workload<A> workload, Trial trial) {
         this.engine = engine;
         this.workload = workload;
         this.trial = trial;
         this.log = new RunLog(engine);
-        this.initTimeoutAdvice = initTimeoutAdvice;
         this.steps = TaskWorkload.taskOf(workload)
                 .filter(task -> task.forbids(StepRule.ANOMALY))
                 .map(task -> new StepJudge(engine, task.stage(), task.stepRules(), this::stopIfStrict));
@@ -143,10 +141,7 @@ final class WorkloadRun<A> {
     }
 
     private void failToInitialise(String node, RpcError error) {
-        boolean isTimeout = error.code() == RpcError.TIMEOUT;
-        hasInitTimedOut |= isTimeout;
-        String advice = isTimeout ? initTimeoutAdvice : "";
-        engine.incidents().fail(node + " could not be initialised: " + error.getMessage() + advice);
+        failToStart(node + " could not be initialised: " + error.getMessage(), error);
     }
 
     private void failToSetUp(RpcError error) {
@@ -154,6 +149,13 @@ final class WorkloadRun<A> {
                 + "; every node must reply to this setup message, even if it ignores the contents";
         if (error.code() == RpcError.TIMEOUT && trial.options().latencyMillis() >= HIGH_LATENCY_MILLIS) {
             text += ". The message may also be queued behind a slow one, as in Maelstrom: try a lower --latency";
+        }
+        failToStart(text, error);
+    }
+
+    private void failToStart(String text, RpcError error) {
+        if (error.code() == RpcError.TIMEOUT) {
+            startUpTimeouts.add(text);
         }
         engine.incidents().fail(text);
     }
@@ -237,8 +239,9 @@ final class WorkloadRun<A> {
         return Math.max(0, mainPhaseStartNanos - originNanos);
     }
 
-    boolean hasInitTimedOut() {
-        return hasInitTimedOut;
+    /** Returns the texts of the failures that are timeouts of {@code init} or of a set-up message. */
+    Set<String> startUpTimeouts() {
+        return startUpTimeouts;
     }
 
     /** Whether {@code clientId} runs operations at present, as opposed to setting up a node. */
@@ -278,10 +281,6 @@ final class WorkloadRun<A> {
     /** Returns the first lines of the nodes' logs. */
     List<String> log() {
         return log.lines();
-    }
-
-    List<String> lastLogLines(String node) {
-        return log.lastLines(node);
     }
 
     /** See {@link Liveness#silentNode}. */

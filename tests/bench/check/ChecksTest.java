@@ -20,10 +20,7 @@ import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,28 +51,6 @@ class ChecksTest {
         String vacuous = kind == 'V' ? "no reads" : null;
         var opinion = new Judge.Opinion(Findings.of(anomalies, vacuous), anomalies, vacuous);
         return new Outcome(seed, new History<>(List.of()), opinion, new Outcome.Stats(1, 1, 0, 0, 0, 0), List.of());
-    }
-
-    @Test
-    void aSeedThatFailsOnABusyMachineRunsAgainAlone() {
-        Set<Long> tried = ConcurrentHashMap.newKeySet();
-        var runner = new Runner() {
-            @Override
-            public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
-                Outcome crowdedOut = outcome(seed, 'N').with(Anomaly.warns(Outcome.BUSY_MACHINE, 1, ""));
-                return Optional.of(seed == 1 && tried.add(seed) ? crowdedOut : outcome(seed, '.'));
-            }
-
-            @Override
-            public int parallelism() {
-                return 2;
-            }
-        };
-        assertEquals(
-                Verdict.PASS,
-                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of())
-                                .with(Mode.OFFICIAL))
-                        .verdict());
     }
 
     @ParameterizedTest
@@ -171,23 +146,6 @@ class ChecksTest {
         assertTrue(summary.replayOptions().contains(replayed));
     }
 
-    @ParameterizedTest
-    @CsvSource({"lost, '', FAIL", "late answer, '', PASS", "lost, busy machine, PASS"})
-    void aProgramsSmallRunCountsUnlessASlowMachineCanExplainIt(String anomaly, String excuse, Verdict verdict) {
-        Runner runner = (trial, seed, _) -> {
-            Outcome outcome = outcome(seed, '.');
-            Outcome failed = outcome.with(Anomaly.fails(anomaly, 1, ""));
-            Outcome small = excuse.isEmpty() ? failed : failed.with(Anomaly.warns(excuse, 1, ""));
-            return Optional.of(trial.options().faults().isEmpty() ? outcome : small);
-        };
-
-        assertEquals(
-                verdict,
-                Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of())
-                                .strict())
-                        .verdict());
-    }
-
     @Test
     void aProgramsSmallRunsGoOnBesideItsOfficialRunAndAFailureEndsIt() {
         var runner = new Runner() {
@@ -216,40 +174,6 @@ class ChecksTest {
 
         assertEquals(List.of(201L), result.runs().map(Run::seed).toList());
         assertEquals(Verdict.FAIL, result.verdict());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"late answer, 1, PASS, 2", "late answer, 2, FAIL, 2", "lost, 1, FAIL, 1"})
-    void anOfficialRunThatWasSlowBesideTheSmallRunsIsRepeatedOnce(
-            String anomaly, int failures, Verdict verdict, int expectedAttempts) {
-        var attempts = new AtomicInteger();
-        var runner = new Runner() {
-            @Override
-            public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
-                Outcome passed = outcome(seed, '.');
-                if (!inspectsNode || trial.options().partition()) {
-                    return Optional.of(passed);
-                }
-                int attempt = attempts.incrementAndGet();
-                return Optional.of(attempt <= failures ? passed.with(Anomaly.fails(anomaly, 1, "")) : passed);
-            }
-
-            @Override
-            public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
-                whenUp.run();
-                return run(trial, seed, inspectsNode);
-            }
-
-            @Override
-            public int smallRunsAtOnce() {
-                return 2;
-            }
-        };
-
-        CheckResult result = Checks.run(CheckRequest.of(new Subject(TWO_TRIALS, runner), List.of()));
-
-        assertEquals(verdict, result.verdict());
-        assertEquals(expectedAttempts, attempts.get());
     }
 
     @Test

@@ -8,11 +8,13 @@ import static testing.Runs.events;
 import static testing.Runs.trial;
 import static testing.Texts.assertContains;
 
+import bench.check.ProcessRunner;
 import bench.checker.Anomaly;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.ProcessFaults;
 import bench.run.ProcessRun;
+import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Options;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -134,20 +137,29 @@ class ProcessFaultsTest {
 
     @Test
     @RealTime
-    void aProcessThatStopsReplyingIsUnresponsive() throws IOException {
-        String onEcho = "n=$((n + 1)); if [ $me = n0 ] || [ $n -le 3 ]; then " + Script.ECHO + "; fi";
+    void aProcessThatStopsReplyingIsUnresponsiveAndShowsTheEndOfItsLog() throws IOException {
+        String onEcho = "n=$((n + 1)); if [ $me = n0 ] || [ $n -le 3 ]; then seq 100 >&2; " + Script.ECHO
+                + "; else echo stuck >&2; fi";
         Trial trial = trial("-w echo --node-count 2 --rate 100 --time-limit 2").strict();
         Outcome outcome = ProcessRun.run(Script.onEcho(folder, onEcho), new Ping.Load(), trial, 1);
         assertEquals(Liveness.UNRESPONSIVE, outcome.gravest().type());
         assertContains(outcome.gravest().text(), " at n1 ");
+        assertContains(outcome.anomalies().getLast().text(), "n1 stopped replying", "99\n100\nstuck");
     }
 
     @Test
     @RealTime
-    void aLateInitIsBlamedOnTheMachineIfNodesCompeteForCores() throws IOException {
-        int nodes = Runtime.getRuntime().availableProcessors() + 1;
-        Outcome outcome = ping(Script.node(folder, "while :; do :; done", Script.ECHO), "--node-count " + nodes);
-        assertEquals(List.of("node failure", "busy machine"), anomalyTypes(outcome));
+    void nodesThatCompeteForCoresAreLateOnABusyMachine() throws IOException {
+        int nodes = 3 * Runtime.getRuntime().availableProcessors();
+        List<Trial> trials = List.of(trial("-w echo --node-count " + nodes));
+        List<String> command = Script.node(folder, "while :; do :; done", Script.ECHO);
+
+        Outcome outcome = ProcessRunner.of(command, List.of(), Optional::empty, trials)
+                .run(trials.getFirst(), 1, false)
+                .orElseThrow();
+
+        assertEquals(List.of("node failure", "silent nodes", "busy machine"), anomalyTypes(outcome));
+        assertEquals(Optional.of(new Symptom.Late()), Symptom.of(outcome.gravest()));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static testing.Texts.assertContains;
 
+import bench.backend.WireListener;
 import bench.checker.Anomaly;
 import bench.run.Outcome;
 import bench.run.ProcessRun;
@@ -13,7 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import node.Message;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -206,7 +209,26 @@ class ProcessRunTest {
     void aNodeThatNeverAnswersInitIsNamed() throws IOException {
         var outcome = runOne(Script.node(folder, ":", Script.ECHO));
         assertTells(outcome, "n0 could not be initialised", "10000 ms");
-        assertEquals(1, outcome.anomalies().size(), "it used no CPU, so a busy machine is not the cause");
+        assertContains(outcome.anomalies().getLast().text(), "If it starts quickly", "flushes stdout");
+    }
+
+    @Test
+    void aProcessStartsOnlyWhenItsInitIsReady() {
+        var sent = new CopyOnWriteArrayList<String>();
+        var listener = new WireListener() {
+            @Override
+            public void sent(long id, Message message) {
+                sent.add(message.type());
+            }
+        };
+        List<String> missing = List.of(folder.resolve("missing").toString());
+
+        Outcome outcome = ProcessRun.unlessInterrupted(
+                        missing, new Ping.Load(), Runs.trial("-w echo --node-count 2"), 1, listener)
+                .orElseThrow();
+
+        assertTells(outcome, "n0 could not be started");
+        assertEquals(List.of("init", "init"), sent);
     }
 
     /** As one does that does not flush, or waits for its own answer. */

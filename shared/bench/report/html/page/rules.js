@@ -25,7 +25,7 @@ const RULES = {
   "nonmonotonic-poll": "Each poll of a client must continue after the offsets of its previous one.",
   "int-nonmonotonic-poll": "The offsets in a poll's reply must increase.",
   "nonmonotonic-send": "A client's later send to a log must get a higher offset.",
-  "only-empty-polls": "A poll must leave out a key for which it has no messages.",
+  "only-empty-polls": "If a poll lists a key, some poll must return a message for that key.",
   "committed-offset-backwards": "A committed offset must not disappear or move backwards.",
   "committed-offset-beyond-end": "A committed offset must not lie beyond the end of its log.",
   "committed-offset-phantom": "A node may list only offsets that a client has committed.",

@@ -1,0 +1,204 @@
+package bench.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
+
+import bench.checker.Anomaly;
+import bench.checker.Findings;
+import bench.history.History;
+import bench.report.CheckSummary;
+import bench.report.CheckSummary.AnomalyTotal;
+import bench.run.Judge;
+import bench.run.Outcome;
+import bench.run.Symptom;
+import bench.run.Trial;
+import bench.run.Verdict;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import score.Limit;
+
+/** Load can leave a check undecided, but neither passes a wrong program nor fails a correct one. */
+class BusyMachineTest {
+    private static final String BUSY = Outcome.BUSY_MACHINE;
+
+    /** Stands for a program. A seed's script lists the anomalies of each attempt, with "/" between the attempts. */
+    private record Scripted(Map<Long, String> scripts, int smallRunsAtOnce, List<Long> made) implements Runner {
+        Scripted(Map<Long, String> scripts, int smallRunsAtOnce) {
+            this(scripts, smallRunsAtOnce, new CopyOnWriteArrayList<>());
+        }
+
+        @Override
+        public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
+            String[] attempts = scripts.getOrDefault(seed, "ok").split(" / ");
+            String script = made.contains(seed) ? attempts[attempts.length - 1] : attempts[0];
+            made.add(seed);
+            List<Anomaly> found = Stream.of(script.split(", "))
+                    .flatMap(BusyMachineTest::anomaly)
+                    .toList();
+            String vacuous = script.contains("no reads") ? "no reads" : null;
+            int operations = script.contains("late init") ? 0 : 1;
+            var opinion = new Judge.Opinion(Findings.of(found, vacuous), found, vacuous);
+            var stats = new Outcome.Stats(operations, operations, 9, 9, 9, 9_000_000);
+            return Optional.of(new Outcome(seed, new History<>(List.of()), opinion, stats, List.of()));
+        }
+
+        @Override
+        public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
+            Optional<Outcome> outcome = run(trial, seed, inspectsNode);
+            if (!outcome.orElseThrow().hasNodeFailure()) {
+                whenUp.run();
+            }
+            return outcome;
+        }
+
+        /** Its official runs have the seeds 1 to 3, and its small runs 99 and 201 to 206. */
+        CheckRequest request() {
+            return CheckRequest.of(new Subject(Target.named("3b"), this), List.of())
+                    .strict()
+                    .with(new SeedChoice.First(3));
+        }
+
+        CheckSummary check() {
+            return CheckSummary.of(Checks.run(request()));
+        }
+    }
+
+    private static Stream<Anomaly> anomaly(String type) {
+        return switch (type) {
+            case "ok", "no reads" -> Stream.empty();
+            case BUSY, "silent nodes" -> Stream.of(Anomaly.warns(type, 1, ""));
+            case "late init" -> Stream.of(new Symptom.Late().fails(Outcome.NODE_FAILURE, ""));
+            default -> Stream.of(Anomaly.fails(type, 1, ""));
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2   | lost, late answer                         | fail
+        2   | lost, late answer, busy machine           | vacuous
+        2   | too slow, busy machine                    | vacuous
+        2   | late init                                 | fail
+        2   | late init, busy machine                   | vacuous
+        2   | node failure, busy machine                | fail
+        2   | late answer, phantom, busy machine        | fail
+        2   | too slow, too many messages, busy machine | fail
+        2   | busy machine                              | pass
+        2   | lost, busy machine / lost                 | fail
+        2   | lost, busy machine / ok                   | pass
+        2   | lost, busy machine / busy machine         | vacuous
+        2   | late answer, busy machine / busy machine  | pass
+        201 | lost                                      | fail
+        201 | lost, busy machine                        | vacuous
+        201 | lost, busy machine / lost                 | fail
+        201 | phantom, busy machine                     | fail
+        201 | late answer                               | pass
+        """)
+    void oneRunDecidesAlthoughAllOthersPass(long seed, String script, String verdict) {
+        for (int lanes : List.of(0, 2)) {
+            assertEquals(
+                    verdict, new Scripted(Map.of(seed, script), lanes).check().verdict());
+        }
+    }
+
+    @Provide
+    Arbitrary<Long> seeds() {
+        return Arbitraries.of(1L, 2L, 3L, 99L, 201L, 202L, 206L);
+    }
+
+    @Provide
+    Arbitrary<Map<Long, String>> runs() {
+        Arbitrary<String> script = Arbitraries.of(
+                "ok", "no reads", "lost", "phantom", BUSY, "late init, busy machine / ok", "lost, busy machine / ok");
+        return Arbitraries.maps(seeds(), script).ofMaxSize(5);
+    }
+
+    @Property(tries = 50)
+    void anUndecidedRunNeverLetsACheckPass(
+            @ForAll("runs") Map<Long, String> runs, @ForAll("seeds") long seed, @ForAll boolean areSideBySide) {
+        var withUndecided = new HashMap<>(runs);
+        withUndecided.put(seed, "lost, busy machine");
+
+        assertNotEquals(
+                "pass",
+                new Scripted(withUndecided, areSideBySide ? 2 : 0).check().verdict());
+    }
+
+    @Test
+    void anUndecidedCheckNamesWhatWasSeenAndGivesNoAdviceOnFlushing() {
+        CheckSummary summary = new Scripted(Map.of(1L, "no reads", 2L, "lost, silent nodes, busy machine"), 2).check();
+
+        assertContains(summary.vacuous(), "the machine was busy", "(lost)");
+        assertEquals(
+                List.of("lost", BUSY),
+                summary.anomalies().stream().map(AnomalyTotal::type).toList());
+    }
+
+    @Test
+    void theRepeatComesAfterAllOtherRunsAndAPassMentionsIt() {
+        var program = new Scripted(Map.of(1L, "late init, busy machine / ok"), 2);
+
+        CheckSummary summary = program.check();
+
+        assertEquals(List.of(1L, 2L, 3L), summary.seedsRun());
+        assertEquals(1L, program.made().getLast());
+        assertContains(summary.remarks().getFirst(), "seed 1 failed while the machine was busy");
+    }
+
+    @Test
+    void nodesThatNeverStartGetOneRepeatAndNoSmallRuns() {
+        String late = "late init, busy machine";
+        var program = new Scripted(Map.of(1L, late, 2L, late, 3L, late), 2);
+
+        assertEquals("vacuous", program.check().verdict());
+        assertEquals(List.of(1L, 2L, 3L, 1L), program.made());
+    }
+
+    @Test
+    void aPassSaysHowManySmallRunsCouldNotDoTheirWork() {
+        CheckSummary summary = new Scripted(Map.of(201L, BUSY, 202L, "late init"), 2).check();
+
+        assertEquals("pass", summary.verdict());
+        assertContains(summary.remarks().getFirst(), "left out: 2 of the small runs");
+        assertEquals(List.of(), new Scripted(Map.of(), 2).check().remarks());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"wait_ms, VACUOUS", "server_msgs_per_op, FAIL"})
+    void loadCanExplainAMissedLimitOnTimeButNotOnMessages(String figure, Verdict verdict) {
+        CheckRequest request = new Scripted(Map.of(1L, BUSY, 2L, BUSY, 3L, BUSY), 2).request();
+
+        assertEquals(
+                verdict,
+                Checks.run(request.within(List.of(Limit.of(figure, 1)))).verdict());
+    }
+
+    @Test
+    void theLoadOfTheStartCountsOnlyUntilTheNodesAreUp() {
+        var meter = new LoadMeter();
+        meter.add(2_000_000_000, 200_000_000);
+        assertTrue(meter.warning().isPresent());
+
+        meter.nodesAreUp();
+        meter.add(220_000_000, 200_000_000);
+        assertFalse(meter.warning().isPresent());
+
+        meter.add(580_000_000, 200_000_000);
+        meter.nodesAreUp();
+        assertContains(meter.warning().orElseThrow().text(), "2.0 times");
+    }
+}
