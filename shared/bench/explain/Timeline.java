@@ -11,9 +11,9 @@ import bench.explain.graph.TracedOperation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.TreeSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Collection;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -81,58 +81,62 @@ final class Timeline {
         return rows.size() <= MAX_ROWS ? rows.stream().map(Row::line).toList() : excerpt(rows);
     }
 
-    /** Keeps the marked rows, then what the heading counts, a message of each type, and the marked rows' neighbours. */
+    /** Keeps the marked rows. Adds the operations, the faults, and ever more neighbours, each only if they all fit. */
     private List<Line> excerpt(List<Row> rows) {
-        List<Integer> marked = IntStream.range(0, rows.size())
-                .filter(index -> rows.get(index).line().isMarked())
-                .boxed()
-                .toList();
-        List<Integer> nearestFirst = IntStream.range(0, rows.size())
-                .boxed()
-                .sorted(Comparator.comparing((Integer index) -> distance(index, marked))
-                        .thenComparing(Comparator.reverseOrder()))
-                .toList();
-        var kept = new LinkedHashSet<>(marked.reversed());
-        nearestFirst.stream()
-                .filter(index -> isOperationOrFault(rows.get(index).events().getFirst()))
-                .limit(MAX_ROWS / 2)
-                .forEach(kept::add);
-        var types = new HashSet<String>();
-        for (int index : nearestFirst) {
-            boolean hasNewType = types.addAll(typesOf(rows.get(index).events().stream()));
-            if (hasNewType) {
-                kept.add(index);
-            }
+        List<Integer> marked = indexes(rows, row -> row.line().isMarked());
+        var kept = new TreeSet<>(marked.reversed().stream().limit(MAX_ROWS - 1).toList());
+        if (kept.isEmpty() && !rows.isEmpty()) {
+            kept.add(rows.size() - 1);
         }
-        kept.addAll(nearestFirst);
-        List<Row> shown =
-                kept.stream().limit(MAX_ROWS - 1).sorted().map(rows::get).toList();
-        return Stream.concat(shown.stream().map(Row::line), Stream.of(leftOut(shown)))
-                .toList();
+        List<Integer> centres = List.copyOf(kept);
+        addIfAllFit(indexes(rows, this::isOperation), kept);
+        addIfAllFit(rowsOfFaults(rows), kept);
+        var neighbours = new HashSet<Integer>();
+        for (int distance = 1; distance < MAX_ROWS; distance++) {
+            for (int centre : centres) {
+                neighbours.add(Math.max(0, centre - distance));
+                neighbours.add(Math.min(rows.size() - 1, centre + distance));
+            }
+            addIfAllFit(neighbours, kept);
+        }
+        List<Row> shown = kept.stream().map(rows::get).toList();
+        return Stream.concat(shown.stream().map(Row::line), Stream.of(leftOut(shown))).toList();
     }
 
-    private boolean isOperationOrFault(int id) {
-        Optional<TracedMessage> request =
-                graph.messageOf(id).map(message -> message.request().orElse(message));
-        return request.filter(operations::contains).isPresent()
-                || graph.event(id) instanceof Event.Over
-                || !faultsOf(id).isEmpty();
+    private static List<Integer> indexes(List<Row> rows, Predicate<Row> test) {
+        return IntStream.range(0, rows.size()).filter(index -> test.test(rows.get(index))).boxed().toList();
+    }
+
+    private static void addIfAllFit(Collection<Integer> more, Set<Integer> kept) {
+        if (Stream.concat(kept.stream(), more.stream()).distinct().count() < MAX_ROWS) {
+            kept.addAll(more);
+        }
+    }
+
+    private boolean isOperation(Row row) {
+        return graph.messageOf(row.events().getFirst())
+                .filter(message -> operations.contains(message.request().orElse(message)))
+                .isPresent();
+    }
+
+    /** Returns the rows in which a fault begins, ends, or shows for the first time. */
+    private List<Integer> rowsOfFaults(List<Row> rows) {
+        var found = new ArrayList<Integer>();
+        var seen = new HashSet<Act>();
+        for (int index = 0; index < rows.size(); index++) {
+            int id = rows.get(index).events().getFirst();
+            boolean isNew = seen.addAll(faultsOf(id));
+            if (isNew || graph.event(id) instanceof Event.Began || graph.event(id) instanceof Event.Over) {
+                found.add(index);
+            }
+        }
+        return found;
     }
 
     private List<Act> faultsOf(int id) {
         return graph.event(id) instanceof Event.Began began
                 ? List.of(began.act())
                 : graph.messageOf(id).map(TracedMessage::faults).orElse(List.of());
-    }
-
-    private static int distance(int index, List<Integer> others) {
-        return others.stream().mapToInt(other -> Math.abs(other - index)).min().orElse(0);
-    }
-
-    private List<String> typesOf(Stream<Integer> events) {
-        return events.flatMap(id -> graph.messageOf(id).stream())
-                .map(TracedMessage::type)
-                .toList();
     }
 
     private Line leftOut(List<Row> kept) {
