@@ -9,12 +9,12 @@ import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.TreeSet;
 import java.util.List;
-import java.util.Collection;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -100,11 +100,15 @@ final class Timeline {
             addIfAllFit(neighbours, kept);
         }
         List<Row> shown = kept.stream().map(rows::get).toList();
-        return Stream.concat(shown.stream().map(Row::line), Stream.of(leftOut(shown))).toList();
+        return Stream.concat(shown.stream().map(Row::line), Stream.of(leftOut(shown)))
+                .toList();
     }
 
     private static List<Integer> indexes(List<Row> rows, Predicate<Row> test) {
-        return IntStream.range(0, rows.size()).filter(index -> test.test(rows.get(index))).boxed().toList();
+        return IntStream.range(0, rows.size())
+                .filter(index -> test.test(rows.get(index)))
+                .boxed()
+                .toList();
     }
 
     private static void addIfAllFit(Collection<Integer> more, Set<Integer> kept) {

@@ -1,5 +1,6 @@
 package bench.explain;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.source.SourceProblem;
@@ -45,7 +46,9 @@ class CorrectCodeTest {
     @Test
     void anOffsetThatGoesBackIsTracedToTheLowerCommit() throws IOException {
         EditedSolution node = EditedSolution.of("5a").replacing("Math::max", "(_, latest) -> latest");
-        assertContains(explanation(node), "`commit_offsets`", "Keep the highest offset");
+        String explanation = explanation(node);
+        assertContains(explanation, "`commit_offsets`", "Keep the highest offset");
+        assertTrue(explanation.matches("(.*?-> n0 commit_offsets ){2}.*Why: .*"), explanation);
     }
 
     @Test
@@ -57,7 +60,7 @@ class CorrectCodeTest {
                         "sync.appends().forEach(each -> { store(each); highest = each.offset(); });")
                 .replacing(".tailMap(offset)", ".subMap(offset, Math.max(offset, highest + 1))")
                 .check(folder, "--strict --rate 1100 --time-limit 0.16 --key-count 4 --seed 33".split(" "))
-                .failsWith("gave out offset 3", "had shown offset 4")
+                .failsWith("gave out offset 3", "had shown offset 4", "msg 701", "msg 702", "msg 703")
                 .omits("had already");
     }
 

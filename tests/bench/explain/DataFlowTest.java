@@ -3,6 +3,7 @@ package bench.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.checker.counter.CounterAction;
 import bench.checker.set.SetAction;
@@ -342,6 +343,7 @@ class DataFlowTest {
             """);
         assertFinding(run.finding(), Cause.STALE_READ, 3, "`write sync := 1` at line 3", "unchanged value does not");
         assertAdvice(run, Advice.WRITE_UNIQUE_VALUE);
+        assertContains(run.traceWithoutDiagnosis(), "add 10", "seq-kv write sync := 1", "seq-kv read sum");
         assertWire(run, Cause.STALE_READ, "unchanged value does not");
     }
 
@@ -354,6 +356,7 @@ class DataFlowTest {
             """);
         assertFinding(run.finding(), Cause.STALE_READ, 3, "read of seq-kv returned nothing when key `sum` held 10");
         assertAdvice(run, Advice.WRITE_BEFORE_READ);
+        assertContains(run.traceWithoutDiagnosis(), "n1 -> seq-kv read sum 2 times", "seq-kv returns error 20");
         assertWire(run, Cause.STALE_READ, "returned nothing");
     }
 
@@ -367,6 +370,33 @@ class DataFlowTest {
             """);
         assertFinding(run.finding(), Cause.OVERWRITTEN, 3, "from 10 to 100", "read of seq-kv returned nothing");
         assertAdvice(run, Advice.USE_CAS);
+    }
+
+    @Test
+    void theTraceFoldsRepeatsUntilTheirContentChanges() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, """
+            on(Add.class, m -> { sleep(Duration.ofMillis(3500)); seen.add(m.element()); return new AddOk(); });
+            on(Copy.class, (Copy m) -> {});
+            on(Beat.class, (Beat m) -> {});
+            every(Duration.ofSeconds(1), () -> send(peers().getFirst(), new Beat(seen.size())));
+            every(Duration.ofSeconds(1), () -> send(peers().getFirst(), new Copy(now().toEpochMilli(), seen.size())));
+            """);
+        assertContains(
+                run.traceWithoutDiagnosis(),
+                "n0 -> n1 beat 0 3 times, until",
+                "n0 -> n1 beat 1 10 times, until",
+                "count 0 3 times, values vary",
+                "count 1 10 times, values vary");
+    }
+
+    @Test
+    void aLongTraceCountsWhatItLeavesOut() throws Exception {
+        List<Object> adds =
+                IntStream.range(0, 30).<Object>mapToObj(SetAction.Add::new).toList();
+        String trace = set("--node-count 1", adds, "on(Add.class, m -> new AddOk());\n")
+                .traceWithoutDiagnosis();
+        int shown = trace.split(" add ").length - 1;
+        assertContains(trace, "n0 replies []", "Left out: " + (30 - shown) + " operations", "--trace");
     }
 
     private static void assertAdvice(TracedFailure run, Advice advice) {

@@ -1,11 +1,13 @@
 package bench.explain;
 
 import bench.checker.Anomaly;
+import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.run.Outcome;
 import bench.slice.Recording;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import sim.event.Trace;
@@ -23,6 +25,13 @@ record TracedFailure(
 
     EventGraph graph() {
         return EventGraph.of(outcome.history(), trace, recording);
+    }
+
+    /** Returns the trace that a reader gets if the analysis finds nothing, with single spaces. */
+    String traceWithoutDiagnosis() {
+        var run = new FailedRun(anomaly, graph(), Optional.empty());
+        List<Explanation.Line> rows = Timeline.of(run, new Facts(run.graph()).toFinding(List.of()), true);
+        return String.join(" ", ExplanationText.inColumns(rows)).replaceAll(" +", " ");
     }
 
     /** Returns what the analysis would find if the nodes were processes. */

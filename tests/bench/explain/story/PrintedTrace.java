@@ -47,7 +47,7 @@ public record PrintedTrace(String output, List<String> rows) {
         return rows.stream().flatMap(String::lines).toList();
     }
 
-    boolean isWhole() {
+    private boolean isWhole() {
         return count("Left out: .*--trace") == 0;
     }
 
@@ -78,7 +78,7 @@ public record PrintedTrace(String output, List<String> rows) {
                 .orElse("c\\d+ -> \\S+ +" + noun.replaceFirst("e?s$", ""));
     }
 
-    void assertShows(int times, String regex) {
+    private void assertShows(int times, String regex) {
         assertTrue(count(regex) >= times, () -> "expected " + times + " rows with `" + regex + "` in\n" + output);
     }
 
