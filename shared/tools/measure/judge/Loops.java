@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.measure.CommandCost;
+import tools.measure.kit.CommandCost;
 import tools.measure.kit.LiveTable;
 import tools.measure.kit.Samples;
 

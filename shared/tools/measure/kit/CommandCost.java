@@ -1,4 +1,4 @@
-package tools.measure;
+package tools.measure.kit;
 
 import bench.process.Children;
 import bench.support.UserError;
@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import tools.measure.kit.Stopwatch;
 
 /** What one process took. Its CPU time and memory are sampled while it runs, and the memory only on Linux. */
 public record CommandCost(double seconds, double cpuSeconds, double peakMegabytes) {
