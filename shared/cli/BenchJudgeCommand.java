@@ -21,9 +21,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tools.measure.CheckComparison;
+import tools.measure.LoopComparison;
 import tools.measure.judge.Checkers;
 import tools.measure.judge.KvFiles;
-import tools.measure.judge.Loops;
 import tools.measure.judge.Runs;
 import tools.measure.judge.Sheet;
 
@@ -101,7 +101,8 @@ final class BenchJudgeCommand implements Callable<Integer> {
         if (!(seconds >= 0 && seconds <= 3600))
             throw new UserError("--seconds is " + seconds + "; it must be between 0 and 3600");
         if (parts.contains(LOOPS)) {
-            Loops.print(Bench.class, runs, spec.commandLine().getOut()); // its JVMs need the options of this one
+            LoopComparison.print(
+                    Bench.class, runs, spec.commandLine().getOut()); // its JVMs need the options of this one
             parts = parts.stream().filter(part -> !part.equals(LOOPS)).toList();
         }
         if (parts.isEmpty()) {

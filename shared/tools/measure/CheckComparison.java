@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import tools.measure.kit.CommandCost;
 import tools.measure.kit.LiveTable;
 import tools.measure.kit.Samples;
 

@@ -1,4 +1,4 @@
-package tools.measure.kit;
+package tools.measure;
 
 import bench.process.Children;
 import bench.support.UserError;
@@ -7,14 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import tools.measure.kit.Stopwatch;
 
 /** What one process took. Its CPU time and memory are sampled while it runs, and the memory only on Linux. */
-public record CommandCost(double seconds, double cpuSeconds, double peakMegabytes) {
+record CommandCost(double seconds, double cpuSeconds, double peakMegabytes) {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(20);
 
     /** Runs a command to its end, and discards its standard output. */
-    public static CommandCost of(ProcessBuilder command, int expectedExitCode)
-            throws IOException, InterruptedException {
+    static CommandCost of(ProcessBuilder command, int expectedExitCode) throws IOException, InterruptedException {
         command.redirectOutput(ProcessBuilder.Redirect.DISCARD);
         var stopwatch = new Stopwatch();
         Process process = Children.start(command);

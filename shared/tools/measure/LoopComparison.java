@@ -1,4 +1,4 @@
-package tools.measure.judge;
+package tools.measure;
 
 import static bench.support.Grid.number;
 
@@ -11,12 +11,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import tools.measure.kit.CommandCost;
 import tools.measure.kit.LiveTable;
 import tools.measure.kit.Samples;
 
 /** Compares whole checks of nodes that loop for ever with the check of an ordinary wrong node. */
-public final class Loops {
+public final class LoopComparison {
     private record Mistake(String name, String file) {}
 
     private static final Mistake STARTER = new Mistake("3c: the starter", "challenges/exercises/3c-broadcast.java");
@@ -27,7 +26,7 @@ public final class Loops {
             new Mistake("4: retries a cas of a missing key", "tests/gallery/nodes/4-creates-nothing.java"),
             new Mistake("4: retries a cas of an old value", "tests/bench/run/nodes/4-reads-once.java"));
 
-    private Loops() {}
+    private LoopComparison() {}
 
     /** Prints the medians of {@code runs} rounds. Each check starts {@code judge} in a new JVM, and explains its failure. */
     public static void print(Class<?> judge, int runs, PrintWriter out) throws IOException, InterruptedException {
