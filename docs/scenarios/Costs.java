@@ -38,8 +38,9 @@ public final class Costs {
     public static void main(String[] arguments) throws IOException, SourceProblem {
         String stage = String.join(" ", arguments);
         switch (stage) {
+            case "3e experiments" -> write("3e", BroadcastColumns.underLoad());
             case "4 experiments" -> write("4", CounterColumns.all());
-            case "5b experiments" -> write("5b", LogColumns.afterACrash());
+            case "5b experiments" -> write("5b", LogColumns.withACrashOrALongLog());
             case "5c experiments" -> write("5c", LogColumns.withABacklog());
             case "6c experiments" -> write("6c", TransactionColumns.all());
             default -> writeTable(stage, arguments);

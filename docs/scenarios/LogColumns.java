@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import node.Json;
 import node.Node;
 import node.Request;
 import score.Experiments;
@@ -14,7 +15,7 @@ import score.Figure;
 import score.Samples;
 import sim.Cluster;
 
-/** Measures what the official runs of 5b and 5c lack: a crash, and a backlog. The chapters describe the methods. */
+/** Measures what the official runs of 5b and 5c lack: a crash, and long logs. The chapters describe the methods. */
 final class LogColumns {
     private static final List<String> DESIGNS = List.of(
             "5c-slots", "5c-end-hints", "5c-commit-hints", "5c-cached-messages", "5c-batched-reads", "5c-cached-log");
@@ -38,7 +39,7 @@ final class LogColumns {
 
     private LogColumns() {}
 
-    static Experiments afterACrash() throws SourceProblem {
+    static Experiments withACrashOrALongLog() throws SourceProblem {
         var shares = new TreeMap<String, Samples>();
         for (String design : List.of("5b", "variants/5b-single-owner")) {
             var nodes = Costs.load(design);
@@ -48,7 +49,32 @@ final class LogColumns {
             shares.put(design.replace("variants/", ""), new Samples(Map.of(Figure.MISSING.key(), percent)));
         }
         var lost = new Experiments.Measured("logs lost when n0 crashes (%)", Figure.MISSING, shares);
-        return new Experiments(Experiments.VERSION, Map.of("lost", lost), Map.of());
+        return new Experiments(Experiments.VERSION, new TreeMap<>(Map.of("lost", lost, "long", longLog())), Map.of());
+    }
+
+    private static Experiments.Measured longLog() throws SourceProblem {
+        var sizes = new TreeMap<String, Samples>();
+        for (String design : List.of("5b-offsets-replicated", "5b-stop-at-gap", "5b-entry-a-message", "5b-list-cas")) {
+            var nodes = Costs.load("variants/" + design);
+            List<Double> bytes = LongStream.rangeClosed(1, SEEDS)
+                    .mapToObj(seed -> Costs.inCluster(nodes, 2, seed, LogColumns::bytesOfASendToALongLog))
+                    .toList();
+            sizes.put(design, new Samples(Map.of(Figure.BYTES.key(), bytes)));
+        }
+        return new Experiments.Measured("server bytes of a send to a log of 1,000 messages", Figure.BYTES, sizes);
+    }
+
+    private static double bytesOfASendToALongLog(Cluster<Node> cluster) {
+        IntStream.range(0, BACKLOG).forEach(msg -> cluster.client("n0").call(new Send(KEY, msg)));
+        cluster.runFor(Duration.ofSeconds(1));
+        var inspector = new Inspector(cluster);
+        int earlier = inspector.serverMessages().size();
+        cluster.client("n0").call(new Send(KEY, BACKLOG));
+        cluster.runFor(Duration.ofSeconds(1));
+        return inspector.serverMessages().stream()
+                .skip(earlier)
+                .mapToInt(sent -> Json.MAPPER.writeValueAsBytes(sent.message()).length)
+                .sum();
     }
 
     private static double percentOfLogsLost(Cluster<Node> cluster) {

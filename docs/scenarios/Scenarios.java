@@ -26,7 +26,7 @@ public final class Scenarios {
             new OneHop(),
             new HealedPartition(),
             new GridAndStar(),
-            new HighWaterMark(),
+            new TwoWaits(),
             new StaleRead(),
             new OvertakenMessage(),
             new StablePrefix(),

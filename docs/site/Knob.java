@@ -12,7 +12,7 @@ import score.Constant;
 import score.TunedNode;
 
 /**
- * A duration in a node's code that a chapter lets the reader vary. The chapter's header declares it:
+ * A duration in a node's code that a chapter lets the reader vary. The chapter declares it:
  *
  * <pre>
  * :knob: batch interval: 100 330 600
@@ -26,7 +26,7 @@ import score.TunedNode;
  *
  * @param values the positions of the slider, in milliseconds
  * @param options the options of {@code check} for every run
- * @param designs the nodes to compare; the first is the chapter's solution
+ * @param designs the nodes to compare; the slider starts at the first, with the value that its code has
  */
 public record Knob(String stage, String label, List<Integer> values, List<String> options, List<Design> designs) {
     /** @param member the constant or method that gives the duration, in {@code file} or one of its sources */

@@ -125,7 +125,7 @@
     /** @returns {void} */
     update() {
       const run = this.runsOfDesign()[this.slider.valueAsNumber];
-      const setting = `${run.millis} ms${run.isSolution ? " (the solution)" : ""}`;
+      const setting = `${run.millis} ms${run.isSolution ? " (as in the code)" : ""}`;
       this.setting.textContent = setting;
       this.slider.ariaValueText = setting;
       this.command.textContent = this.commandPattern.replace("DESIGN MS", `${run.design} ${run.millis}`);

@@ -1,0 +1,36 @@
+package scenarios;
+
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.SeedChoice;
+import bench.check.Subject;
+import bench.run.Stage;
+import bench.run.Trial;
+import bench.source.SourceProblem;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import score.Experiments;
+import score.Figure;
+import score.Samples;
+
+/** A stage's first official run with further options of {@code check}. Designs are named as in {@link Costs#file}. */
+record VariedRun(String stage, String options, int seeds) {
+    CheckResult check(String design) throws SourceProblem {
+        Trial trial = Stage.find(stage).orElseThrow().runs().getFirst().with(List.of(options.split(" ")));
+        Subject subject = Subject.simulated(Costs.file(design));
+        return Checks.run(CheckRequest.exactly(subject, List.of(trial), new SeedChoice.First(seeds)));
+    }
+
+    /** @param condition the end of the column's heading */
+    Experiments.Measured serverMessages(String condition, List<String> designs) throws SourceProblem {
+        String key = Figure.SERVERS.key();
+        var byDesign = new TreeMap<String, Samples>();
+        for (String design : designs) {
+            List<Double> bySeed = Samples.of(check(design).measured()).byKey().get(key);
+            byDesign.put(design.replace("variants/", ""), new Samples(Map.of(key, bySeed)));
+        }
+        return new Experiments.Measured(Figure.SERVERS.label() + ", " + condition, Figure.SERVERS, byDesign);
+    }
+}
