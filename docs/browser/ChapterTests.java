@@ -28,6 +28,7 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
             visitor.test("a knob starts at the solution, and copies the selected command", page, this::copy);
             visitor.test("a quiz compares the reader's answer with the checker's", page, this::answer);
             visitor.test("a link to the rules of every stage unfolds them", page, this::followLinkToRules);
+            visitor.test("a ladder folds its other figures on a phone", page, this::unfoldLadder);
             page.setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT);
             for (String chapter : LONG_CHAPTERS) {
                 visitor.test(chapter + " soon reaches a failure that fits the screen", page, _ -> skim(page, chapter));
@@ -46,6 +47,14 @@ record ChapterTests(Visitor visitor, Exhibition exhibition) {
         require(
                 unfolded == 1 && page.locator("#common-rules li").first().isVisible(),
                 "unfolds " + unfolded + " parts");
+    }
+
+    private void unfoldLadder(Page page) throws Visitor.Wrong {
+        page.navigate(exhibition.address("3d.html"));
+        Locator figures = page.locator("#ladder tr:has(.key) .entry:visible");
+        require(figures.count() == 2, "shows " + figures.allTextContents() + " instead of a gain and a cost");
+        page.getByLabel("Show all figures").check();
+        require(figures.count() > 2, "unfolds nothing");
     }
 
     private void skim(Page page, String chapter) throws Visitor.Wrong {

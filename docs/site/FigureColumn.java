@@ -21,7 +21,7 @@ import sim.fault.Fault;
 /**
  * A column of a {@link FigureTable}.
  *
- * @param key its name in a chapter's header
+ * @param key its name in a chapter's attributes
  * @param figure what it shows, if that is a figure of the official run
  * @param content returns a design's cell
  * @param change returns the cell of its first design, compared with its second
@@ -97,7 +97,7 @@ record FigureColumn(
                         ranked(
                                 "breaks",
                                 "what breaks it",
-                                score -> Bar.ofWords(FaultTable.whatBreaks(score)),
+                                score -> Bar.ofWords(FaultWords.whatBreaks(score)),
                                 Comparator.comparing(Score::isCorrect)
                                         .thenComparing(
                                                 score -> -score.failedUnder().size())),

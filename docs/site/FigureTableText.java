@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import score.Bar;
@@ -87,21 +86,9 @@ final class FigureTableText {
         if (table.columns().get(column) == FigureColumn.VERDICT) {
             return table.rows().get(row).score().emphasisedVerdict();
         }
-        String remark = published(row, column).orElse(bar.change().replace(" %", NO_BREAK + "%"));
+        String remark = bar.change().replace(" %", NO_BREAK + "%");
         String text = bar.isMarked() ? "*" + bar.text() + "*" : bar.text();
         return remark.isEmpty() ? text : text + " (" + remark + ")";
-    }
-
-    /** A ladder's cells have their changes, so the prose quotes what was published of its designs. */
-    private Optional<String> published(int row, int column) {
-        String design = table.rows().get(row).score().name();
-        return table.columns()
-                .get(column)
-                .figure()
-                .filter(_ -> !table.isLadder())
-                .map(Reproduction.publishedFigures(
-                        design, table.measured().stage(), table.chapter().text())::get)
-                .map(figure -> "published:" + NO_BREAK + figure);
     }
 
     private String drawnLabel(int row) {
@@ -165,7 +152,7 @@ final class FigureTableText {
                             .addClass("limit")
                             .attr("style", "left: " + percent(column, limit)));
         }
-        String remark = published(row, column).orElse(bar.change().replace(" %", NO_BREAK + "%"));
+        String remark = bar.change().replace(" %", NO_BREAK + "%");
         if (!remark.isEmpty()) {
             cell.appendText(" ").appendElement("span").addClass("change").text(remark);
         }

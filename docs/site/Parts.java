@@ -13,7 +13,6 @@ import java.util.function.Predicate;
  * <ul>
  *   <li>{@code 5c.java#append}, {@code 8b.java#acknowledge()}, or a path alone: an {@link Excerpt} of a file.
  *   <li>{@code ladder main}, {@code ../docs/measured/score/5c.json}: a {@link FigureTable} of the chapter.
- *   <li>{@code faults}: the chapter's {@link FaultTable}.
  *   <li>{@code variants}: the {@link VariantIndex}.
  *   <li>{@code output of {replay}}: the {@link Result} of a command in the page's header.
  *   <li>{@code numbers}: the {@link Numbers} that the page quotes. This part is added when the page needs it.
@@ -73,11 +72,6 @@ public final class Parts {
             case "chapter links" -> isForPress ? "" : new Navigation(page.root()).links(chapter(part), page.text());
             case "next chapter" ->
                 isForPress ? "" : new Navigation(page.root()).next(entry(part, Course.Entry::isLesson));
-            case "faults" ->
-                new FaultTable(
-                                page.root(),
-                                StageScores.compared(page.root(), chapter(part).name(), page.text()))
-                        .adoc();
             case "variants" -> new VariantIndex(page.root()).adoc();
             case String source
             when source.startsWith(LADDER) ->

@@ -140,9 +140,8 @@ final class SlideDeck {
         slide.append(duration.replaceFirst(""));
         for (String command : slide.select("code").eachText()) {
             catalog.find(command.replace(WATCH, ""))
-                    .filter(exercise -> !exercise.isFindTheBug())
-                    .ifPresent(exercise ->
-                            slide.appendElement("p").addClass("task").text(exercise.summary()));
+                    .map(exercise -> exercise.isFindTheBug() ? exercise.task() : exercise.summary())
+                    .ifPresent(task -> slide.appendElement("p").addClass("task").text(task));
         }
     }
 

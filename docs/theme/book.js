@@ -50,6 +50,11 @@ for (const picture of document.querySelectorAll(".imageblock .content")) {
   }
 }
 
+// On a phone, a ladder's step shows only its gain and its cost, until this box is checked.
+for (const caption of document.querySelectorAll("table.bars:has(.gain, .cost) > caption")) {
+  caption.insertAdjacentHTML("beforeend", '<label class="all-figures"><input type="checkbox"> Show all figures</label>');
+}
+
 // A link to a folded part of a task unfolds it.
 {
   const unfold = () => document.querySelector(":target")?.closest(".fine-print")?.toggleAttribute("open", true);

@@ -12,6 +12,10 @@ import score.Row;
 record Findings(StageResults results) {
     private static final Markup MARKUP = Markup.ASCIIDOC;
 
+    /** The stages that limit latency have a slow network, where this makes up most of a client's wait. */
+    private static final String QUEUEING = ". Client wait can change even if the handlers reply at once,"
+            + " because a request queues behind the messages that are on their way to its node";
+
     String text() {
         Row best = results.best();
         List<Row> rivals = results.own().stream()
@@ -32,7 +36,7 @@ record Findings(StageResults results) {
     }
 
     /** Names whatever another version is shown to do better. */
-    private static String price(Row best, List<Row> rivals) {
+    private String price(Row best, List<Row> rivals) {
         var prices = new ArrayList<String>();
         for (Figure figure : Figure.COMPARED) {
             if (rivals.stream().anyMatch(rival -> Change.improves(figure, best.samples(), rival.samples()))) {
@@ -46,8 +50,14 @@ record Findings(StageResults results) {
         if (prices.isEmpty()) {
             return ", and these runs show no price for that";
         }
+        String remark = hasLatencyLimit() && prices.contains(Figure.WAIT.labelWithoutUnit()) ? QUEUEING : "";
         String last = prices.removeLast();
-        return ", and pays for that in " + (prices.isEmpty() ? "" : String.join(", ", prices) + " and ") + last;
+        return ", and pays for that in " + (prices.isEmpty() ? "" : String.join(", ", prices) + " and ") + last
+                + remark;
+    }
+
+    private boolean hasLatencyLimit() {
+        return results.stage().runs().getFirst().limits().maxMillis() != null;
     }
 
     private String name(Row row) {

@@ -21,7 +21,8 @@ public final class ChangeWords {
         }
         if (after >= MIN_FACTOR * before) {
             BigDecimal factor = new BigDecimal(after / before, TWO_DIGITS).stripTrailingZeros();
-            return factor.toPlainString() + (figure.isTime() ? " times as long" : " times as many");
+            String times = factor.equals(BigDecimal.TWO) ? "twice" : factor.toPlainString() + " times";
+            return times + (figure.isTime() ? " as long" : " as many");
         }
         String percent = Change.percent(before, after).replaceFirst("^[+-]", "") + " % ";
         if (figure.isTime()) {

@@ -47,6 +47,11 @@ class BookTest extends WithPress {
                     Jsoup.parse(html).select(".imageblock a[href^=report-]").size(),
                     page + " has a failure without a report");
         }
+        var slides = Jsoup.parse(new String(files.get("slides-three-hours.html"), StandardCharsets.UTF_8));
+        var changes = slides.select(".bars .change").eachText();
+        assertTrue(changes.stream().anyMatch(change -> change.matches("\\d+\\h% fewer")), changes::toString);
+        assertTrue(
+                changes.stream().noneMatch(change -> change.matches(".*([-+]\\d|better|gain).*")), changes::toString);
     }
 
     @ParameterizedTest

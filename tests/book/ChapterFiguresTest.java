@@ -1,7 +1,6 @@
 package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -36,14 +35,13 @@ class ChapterFiguresTest {
     }
 
     @Test
-    void theTableOfFaultsLeavesOutADesignThatIsWrongWithoutAny() throws IOException {
+    void aComparisonSaysWhatBreaksEachDesign() throws IOException {
         String chapter = chapter("4");
-        int begin = chapter.indexOf("// book:begin faults");
+        int begin = chapter.indexOf("// book:begin ../docs/measured/score/4.json");
         String table = chapter.substring(begin, chapter.indexOf("// book:end", begin));
 
-        assertFalse(table.contains("4-buckets-plain"), table);
-        assertTrue(table.lines().anyMatch(row -> row.matches(".*4-in-memory.*\\|_a node crashes_")), table);
-        assertTrue(table.lines().anyMatch(row -> row.matches(".*4-lin-kv.*\\|_a message arrives twice_")), table);
+        assertTrue(table.lines().anyMatch(row -> row.matches(".*4-in-memory.*\\|a node crashes")), table);
+        assertTrue(table.lines().anyMatch(row -> row.matches(".*4-lin-kv.*\\|a message arrives twice")), table);
     }
 
     private static String chapter(String stage) throws IOException {

@@ -78,6 +78,13 @@ class SlideDeckTest extends WithPress {
                         .toList());
     }
 
+    @Test
+    void aBugToFindComesWithItsTask() throws IOException {
+        Elements slides = slidesOf(PLAN.replace("Try it", "`./jbang watch 4-bug`"));
+
+        assertContains(slides.select(".task").text(), "Fix the node without using a store.");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
         \\[.goals]          ; add a list with the role [.goals]

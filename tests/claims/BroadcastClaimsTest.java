@@ -187,7 +187,7 @@ final class BroadcastClaimsTest extends BroadcastExperiments {
         assertEquals(Set.of(), readAfterALeafCrashes(partitioned));
     }
 
-    @Claim(page = "challenges/3e.adoc", says = "again make 1.3 messages per operation")
+    @Claim(page = "challenges/3e.adoc", says = "a hub that waits the whole 1,300 ms achieves too")
     void givingTheHubAllTheTimeSavesNothing() throws Exception {
         var node = forStage("3e", copyOf("challenges/3d.java").replacing("ofMillis(330)", "ofMillis(1300)"));
         String busy = "--rate 1000 --time-limit 8 --nemesis= --seed 1";

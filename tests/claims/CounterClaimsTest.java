@@ -177,14 +177,6 @@ final class CounterClaimsTest extends Experiments {
         assertEquals(3, readLater(cluster));
     }
 
-    @Claim(page = PAGE, says = "its last add stays invisible until the next add")
-    void aCrashHidesAnAddFromTheGossipedCache() {
-        var cluster = start(3, "4-one-key-cache");
-        assertEquals(0, afterAllCrash(cluster));
-        add(cluster, "n1", 4);
-        assertEquals(7, readLater(cluster));
-    }
-
     @Claim(page = PAGE, says = "Every read then succeeds, but during a partition only after a timeout")
     void askingPeersWaitsForAPartition() {
         var asking = start(3, "4-buckets-ask");

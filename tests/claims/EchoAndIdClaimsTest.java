@@ -159,11 +159,11 @@ final class EchoAndIdClaimsTest extends Experiments {
                 nodes.stream().map(node -> generate(blocks, node)).toList());
     }
 
-    @Claim(page = "challenges/2.adoc", says = "pass only because Maelstrom never partitions a node from the store")
+    @Claim(page = "challenges/2.adoc", says = "pass only because Maelstrom never partitions a node from its services")
     void aSharedCounterNeedsItsStore() {
-        for (String variant : List.of("2-lin-kv", "2-lin-kv-blocks")) {
+        for (String variant : List.of("2-lin-tso", "2-lin-kv", "2-lin-kv-blocks")) {
             var cluster = start(2, variant);
-            cluster.network().partition(List.of("n0"), List.of("lin-kv"));
+            cluster.network().partition(List.of("n0"), List.of("lin-kv", "lin-tso"));
             assertThrows(RpcError.class, () -> generate(cluster, "n0"), variant);
         }
     }

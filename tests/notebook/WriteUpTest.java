@@ -91,6 +91,19 @@ class WriteUpTest {
     }
 
     @Test
+    void aLongerWaitOnASlowNetworkIsExplained() throws IOException {
+        String firstWaitsLonger =
+                read("notebook/measured/3b.json").replaceFirst("\"wait_ms\" : \\[.*]", "\"wait_ms\" : [49, 49, 49]");
+        write("notebook/measured/3d.json", firstWaitsLonger.replace("3b", "3d"));
+        write(FIRST.replace("3b", "3d"), read(FIRST).replace("3b", "3d"));
+
+        var writeUp = new WriteUp(Workspace.ofNotebook(folder), warnings::add);
+        writeUp.draft(Stage.find("3d").orElseThrow()).orElseThrow().write();
+
+        assertContains(read("notebook/3d.adoc"), "client wait", "even if the handlers reply at once");
+    }
+
+    @Test
     void aSweepFollowsItsCode() throws IOException {
         Files.move(folder.resolve("versions/3b/first"), folder.resolve("versions/3b/renamed"));
 

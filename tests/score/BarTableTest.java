@@ -33,6 +33,7 @@ final class BarTableTest {
         SERVERS | 8 12 16        | 6 9 12            | 9.00  | 25 % fewer
         BYTES   | 4583 4583 4583 | 45832 45832 45832 | 45800 | 10 times as many
         SERVERS | 2 2 2          | 3 3 3             | 3.00  | 50 % more
+        SERVERS | 2 2 2          | 4 4 4             | 4.00  | twice as many
         SERVERS | 2 2 2          | 0 0 0             | 0     | none left
         MAX     | 100 100 100    | 119 119 119       | 119   | 19 % slower
         MAX     | 100 100 100    | 80 80 80          | 80    | 20 % faster
