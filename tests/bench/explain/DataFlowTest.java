@@ -399,6 +399,16 @@ class DataFlowTest {
         assertContains(trace, "n0 replies []", "Left out: " + (30 - shown) + " operations", "--trace");
     }
 
+    @Tag("long")
+    @Test
+    void showsTheBranchThatKeptARelayFromForwarding() throws Exception {
+        TracedFailure run = set("--node-count 3", ONE_ELEMENT, """
+            on(Add.class, m -> { seen.add(m.element()); send("n1", new Copy(m.element(), 0)); return new AddOk(); });
+            on(Copy.class, (Copy m) -> { seen.add(m.element()); if (!seen.contains(m.element())) send("n2", m); });
+            """);
+        assertFinding(run.finding(), null, 3, "n1 skipped `send()` at line 3, because `seen.contains(701)`");
+    }
+
     private static void assertAdvice(TracedFailure run, Advice advice) {
         assertEquals(Optional.ofNullable(advice), run.finding().advice());
     }

@@ -75,6 +75,10 @@ public final class Facts {
         return details.size();
     }
 
+    public boolean hasSuspect() {
+        return suspect.isPresent();
+    }
+
     public boolean hasDetails() {
         return !details.isEmpty();
     }

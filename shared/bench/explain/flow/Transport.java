@@ -59,8 +59,12 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             notResent(sent);
         }
         Optional<TracedTask> arrival = trail.arrivalsAt(sender).stream().findFirst();
+        Stream<TracedTask> relays = trail.carriers().stream()
+                .filter(TracedMessage::isBetweenNodes)
+                .flatMap(copy -> trail.arrivalsAt(copy.dest()).stream().limit(1));
         boolean isExplained = value.whyNot(memory.graph(), facts)
-                .map(whyNot -> whyNot.sent(sender, arrival, target, lastMove, end))
+                .map(whyNot -> whyNot.sent(sender, arrival, target, lastMove, end)
+                        || sent.isEmpty() && relays.anyMatch(whyNot::forwarded))
                 .orElse(false);
         if (!isExplained && sent.isEmpty()) {
             notSent();
@@ -214,7 +218,6 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                             + memory.graph().where(holding.end()) + ", " + memory.during(holding.end()));
             boolean isStillHeld = holdings.stream().anyMatch(other -> other.covers(end, end));
             facts.because(isStillHeld ? Cause.FORGOTTEN : Cause.OVERWRITTEN);
-            facts.adviseIf(isStillHeld, Advice.KEEP_UNTIL_ACKNOWLEDGED);
             boolean wasNotPutBack = memory.graph()
                     .taskOf(holding.end())
                     .flatMap(task -> value.whyNot(memory.graph(), facts).map(whyNot -> whyNot.kept(task)))
@@ -222,6 +225,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             if (!wasNotPutBack) {
                 why.changed(holding.end());
             }
+            facts.adviseIf(isStillHeld && !facts.hasSuspect(), Advice.KEEP_UNTIL_ACKNOWLEDGED);
         }
         facts.show(holding.end());
         return true;

@@ -188,6 +188,11 @@ public final class WhyNot {
                 || new LateTimers(graph, this::hadValue, facts).report(sender, after, before);
     }
 
+    /** Looks for a test of the value that kept a node from forwarding it when it first arrived. */
+    public boolean forwarded(TracedTask arrival) {
+        return report(omissions(arrival, Omission.SENDS).filter(each -> testsValue(each) && !storedInstead(each)));
+    }
+
     /** Looks at a handler on a node that had the value, for a message from a node that lacked it. */
     public boolean sentBack(TracedTask handler) {
         TracedMessage message = handler.message().orElseThrow();
