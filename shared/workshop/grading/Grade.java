@@ -3,7 +3,6 @@ package workshop.grading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import workshop.PlatformName;
 import workshop.WorkspaceReport;
 
@@ -20,12 +19,8 @@ public record Grade(
         Map<String, String> code,
         FeedbackPage page,
         Map<Path, String> files) {
-    Optional<PlatformName> platformName() {
-        return platformNames.stream().findFirst();
-    }
-
     String platformId() {
-        return platformName().map(PlatformName::id).orElse("");
+        return platformNames.isEmpty() ? "" : platformNames.getFirst().id();
     }
 
     /** Tells apart two learners of one name, if the platform does. */

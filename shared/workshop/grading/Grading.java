@@ -155,9 +155,10 @@ public final class Grading {
             for (HandIn handIn : handIns) {
                 int index = learners.size();
                 String position = "[" + (index + 1) + "/" + handIns.size() + "]";
-                learners.add(new Learner(handIn, position, folders.map(all -> all.get(index))));
+                Path place = Files.createTempDirectory(scratch, "learner");
+                learners.add(new Learner(handIn, position, place, folders.map(all -> all.get(index))));
                 try (var archives = new Archives(scratch)) {
-                    learners.getLast().takeCopy(Files.createTempDirectory(scratch, "learner"), archives);
+                    learners.getLast().takeCopy(place, archives);
                     requireRoom(scratch);
                 }
             }
@@ -165,21 +166,21 @@ public final class Grading {
         }
     }
 
-    private record Job(WorkingCopy copy, LearnerGrader grader) {}
-
     /** The grading of one submission. */
     private final class Learner {
         private final HandIn handIn;
         private final String position;
         private final Optional<FeedbackFolder> folder;
         private final Map<Path, String> files = new HashMap<>();
-        private Optional<Job> toJudge = Optional.empty();
+        private final LearnerGrader grader;
+        private Optional<WorkingCopy> toJudge = Optional.empty();
         private volatile Grade grade;
 
-        Learner(HandIn handIn, String position, Optional<FeedbackFolder> folder) {
+        Learner(HandIn handIn, String position, Path place, Optional<FeedbackFolder> folder) {
             this.handIn = handIn;
             this.position = position;
             this.folder = folder;
+            this.grader = new LearnerGrader(place, firstSeed, folder.isPresent());
             this.grade = withoutFeedback(refused("Not graded: the grading did not reach this row. Run it again."));
         }
 
@@ -200,8 +201,7 @@ public final class Grading {
                             .map(this::withoutFeedback)
                             .orElseGet(() -> ungraded(String.join(" ", copy.notes())));
                 } else {
-                    var grader = new LearnerGrader(place, firstSeed, folder.isPresent(), startWorker);
-                    toJudge = Optional.of(new Job(copy, grader));
+                    toJudge = Optional.of(copy);
                 }
             } catch (IOException e) {
                 grade = ungraded(WorkingCopy.refusal(UserError.reason(e)));
@@ -250,53 +250,50 @@ public final class Grading {
         }
 
         void judge() {
-            WorkingCopy copy = toJudge.orElseThrow().copy();
-            LearnerGrader grader = toJudge.orElseThrow().grader();
+            WorkingCopy copy = toJudge.orElseThrow();
+            Worker worker = startWorker.apply(copy.folder());
             try {
                 Verifier announcing = (exercise, source) -> {
                     if (grader.needsJudging(exercise.id())) {
                         String repeat = grader.isUndecided(exercise.id()) ? " again, alone" : "";
                         log.accept(position + " judging " + pathOf(copy.answer(exercise)) + repeat);
                     }
-                    return grader.judge(exercise, source);
+                    return grader.judge(exercise, source, worker);
                 };
                 WorkspaceReport ofCopy = WorkspaceReport.of(
                         copy.folder(), catalog, Optional.of(new WorkspaceReport.Grader(announcing, published)));
                 Children.requireToLive(); // Ctrl-C kills the judge's process, which is not the learner's fault.
                 requireRoom(copy.folder().getParent());
-                grade = ofCopy.error()
-                        .map(grader::portable)
-                        .map(this::ungraded)
-                        .orElseGet(() -> graded(ofCopy, copy, grader));
+                grade = ofCopy.error().map(grader::portable).map(this::ungraded).orElseGet(() -> graded(ofCopy, copy));
                 if (catalog.ids().stream().noneMatch(grader::isUndecided)) {
                     toJudge = Optional.empty();
                 }
             } finally {
-                grader.stopWorker();
+                worker.stop().run();
             }
         }
 
-        private Grade graded(WorkspaceReport ofCopy, WorkingCopy copy, LearnerGrader grader) {
+        private Grade graded(WorkspaceReport ofCopy, WorkingCopy copy) {
             var notes = new ArrayList<>(copy.notes());
-            List<Row> rows = ofCopy.exercises().stream()
-                    .map(row -> row(row, copy, grader))
-                    .toList();
+            List<Row> rows =
+                    ofCopy.exercises().stream().map(row -> row(row, copy)).toList();
             if (rows.stream().noneMatch(row -> row.status() == Status.PASSED || row.status() == Status.FAILED)) {
                 notes.add("No exercise's file differs from its starter.");
             }
-            List<Row> undecided =
-                    rows.stream().filter(row -> grader.isUndecided(row.id())).toList();
-            for (Row row : undecided) {
-                notes.add("Exercise " + row.id() + " could not be verified ("
-                        + row.reason().orElse("") + ").");
+            var decided = new ArrayList<Row>();
+            for (Row row : rows) {
+                if (grader.isUndecided(row.id())) {
+                    notes.add("Exercise %s could not be verified (%s)."
+                            .formatted(row.id(), row.reason().orElse("")));
+                } else {
+                    decided.add(row);
+                }
             }
             var warnings = new ArrayList<>(notes);
             ofCopy.warning().ifPresent(warnings::add);
             Optional<String> warning = Optional.of(String.join(" ", warnings)).filter(text -> !text.isEmpty());
-            List<Row> decided =
-                    rows.stream().filter(row -> !undecided.contains(row)).toList();
             Optional<String> error =
-                    warning.filter(_ -> !undecided.isEmpty()).map(text -> text + " Grade again on an idle machine.");
+                    warning.filter(_ -> !decided.equals(rows)).map(text -> text + " Grade again on an idle machine.");
             var report = new WorkspaceReport(
                     handIn.folder(),
                     handIn.name(),
@@ -327,7 +324,7 @@ public final class Grading {
             return code;
         }
 
-        private Row row(Row row, WorkingCopy copy, LearnerGrader grader) {
+        private Row row(Row row, WorkingCopy copy) {
             Exercise exercise = catalog.find(row.id()).orElseThrow();
             return row.graded(
                     grader.missesOnlyLimits(row.id()) ? exercise.pointsIfCorrect() : row.points(),

@@ -17,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
-import workshop.Verifier;
 import workshop.exercise.Exercise;
 import workshop.judge.Judgement;
 import workshop.judge.Submission;
@@ -28,15 +26,13 @@ import workshop.judge.WarmJudge;
  * Judges one learner's exercises in a JVM that nobody else's code runs in. Its working directory is their copy. Asked
  * again, it repeats only the exercises that are undecided.
  */
-final class LearnerGrader implements Verifier {
+final class LearnerGrader {
     private final Path folder;
     private final long firstSeed;
     private final boolean explains;
-    private final Function<Path, Worker> startWorker;
     private final Map<String, WarmJudge.Result> results = new HashMap<>();
     private final Set<String> undecided = new HashSet<>();
     private final Set<String> missingOnlyLimits = new HashSet<>();
-    private Optional<Worker> worker = Optional.empty();
 
     /**
      * Where one learner's code runs.
@@ -50,19 +46,17 @@ final class LearnerGrader implements Verifier {
         }
     }
 
-    LearnerGrader(Path folder, long firstSeed, boolean explains, Function<Path, Worker> startWorker) {
+    LearnerGrader(Path folder, long firstSeed, boolean explains) {
         this.folder = folder;
         this.firstSeed = firstSeed;
         this.explains = explains;
-        this.startWorker = startWorker;
     }
 
-    @Override
-    public Judgement judge(Exercise exercise, NodeSource source) {
+    Judgement judge(Exercise exercise, NodeSource source, Worker worker) {
         String id = exercise.id();
         if (needsJudging(id)) {
             boolean isRepeat = undecided.remove(id);
-            results.put(id, resultOf(exercise, source));
+            results.put(id, resultOf(exercise, source, worker));
             if (mayBeMachinesFault(results.get(id).judgement(), source, isRepeat)) {
                 undecided.add(id);
             }
@@ -98,14 +92,7 @@ final class LearnerGrader implements Verifier {
         }
     }
 
-    private WarmJudge.Result run(Submission submission) {
-        if (worker.isEmpty()) {
-            worker = Optional.of(startWorker.apply(folder));
-        }
-        return worker.get().judge().apply(submission, explains);
-    }
-
-    private WarmJudge.Result resultOf(Exercise exercise, NodeSource source) {
+    private WarmJudge.Result resultOf(Exercise exercise, NodeSource source, Worker worker) {
         try {
             List<String> outside = NodeFiles.inSubmission(source, folder).outside();
             if (!outside.isEmpty()) {
@@ -119,14 +106,14 @@ final class LearnerGrader implements Verifier {
         var relative = new NodeSource(WorkingCopy.fileOf(exercise), source.text());
         Submission submission =
                 Submission.of(exercise, relative).with(Mode.VERIFICATION).fromSeed(firstSeed);
-        WarmJudge.Result result = run(submission);
+        WarmJudge.Result result = worker.judge().apply(submission, explains);
         boolean missesLimit = result.judgement() instanceof Judgement.Failed failed
                 && failed.anomaly().equals(Obstacles.MISSED_LIMIT);
         if (!missesLimit || exercise.pointsIfCorrect() == 0) {
             return result;
         }
         // The check stopped at the missed limit, so the remaining runs have yet to show that the node is correct.
-        WarmJudge.Result unlimited = run(submission.withoutLimits());
+        WarmJudge.Result unlimited = worker.judge().apply(submission.withoutLimits(), explains);
         if (!(unlimited.judgement() instanceof Judgement.Passed)) {
             return unlimited;
         }
@@ -172,10 +159,5 @@ final class LearnerGrader implements Verifier {
             case Judgement.NotRunnable(String message) -> List.of("The node cannot be built.", message);
             case Judgement other -> List.of(other.summary());
         };
-    }
-
-    void stopWorker() {
-        worker.map(Worker::stop).ifPresent(Runnable::run);
-        worker = Optional.empty();
     }
 }

@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +43,7 @@ final class Upload {
             return;
         }
         List<String> ids = grades.stream().map(Grade::platformId).toList();
-        var marked = new ArrayList<Grade>();
+        var marks = new StringBuilder(line(header(title)));
         var feedback = new TreeMap<String, byte[]>();
         for (Grade grade : grades) {
             if (grade.platformId().isEmpty() || Collections.frequency(ids, grade.platformId()) > 1) {
@@ -54,14 +53,13 @@ final class Upload {
             feedback.putAll(platform == Platform.MOODLE ? moodleFeedback(grade) : canvasFeedback(grade));
             if (!grade.report().canBeGraded()) {
                 log.accept("No mark to upload for " + grade.label() + ": see the problem column.");
-            } else if (grade.platformName().orElseThrow().isAnonymous()) {
+            } else if (grade.platformNames().getFirst().isAnonymous()) {
                 log.accept("No mark to upload for " + grade.label() + ": Canvas imports no anonymous marks.");
             } else {
-                marked.add(grade);
+                marks.append(line(row(grade)));
             }
         }
-        String marks = platform == Platform.MOODLE ? moodleMarks(marked) : canvasMarks(marked, title);
-        TextFiles.update(marksFile, marks.getBytes(UTF_8));
+        TextFiles.update(marksFile, marks.toString().getBytes(UTF_8));
         TextFiles.update(feedbackFile, zip(feedback));
         log.accept("Upload the marks in " + marksFile + ", and then the feedback in " + feedbackFile);
         if (platform == Platform.MOODLE) {
@@ -70,27 +68,23 @@ final class Upload {
         }
     }
 
-    /** For {@code mod/assign/feedback/offline}, which keeps a mark that has changed since the given time. */
-    private static String moodleMarks(List<Grade> marked) {
-        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        var csv = new StringBuilder(line(List.of("Identifier", "Full name", "Grade", "Last modified (grade)")));
-        for (Grade grade : marked) {
-            String points = String.valueOf(grade.report().points());
-            csv.append(line(List.of(
-                    "Participant " + grade.platformId(), text(grade.report().name()), points, now)));
-        }
-        return csv.toString();
+    /** For Moodle's {@code mod/assign/feedback/offline} and Canvas's {@code lib/gradebook_importer.rb}. */
+    private List<String> header(String title) {
+        return switch (platform) {
+            case MOODLE -> List.of("Identifier", "Full name", "Grade", "Last modified (grade)");
+            case CANVAS -> List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section", text(title));
+        };
     }
 
-    /** For {@code lib/gradebook_importer.rb}, which finds the learner by number and the assignment by title. */
-    private static String canvasMarks(List<Grade> marked, String title) {
-        var csv = new StringBuilder(
-                line(List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section", text(title))));
-        for (Grade grade : marked) {
-            String points = String.valueOf(grade.report().points());
-            csv.append(line(List.of(text(grade.report().name()), grade.platformId(), "", "", "", points)));
-        }
-        return csv.toString();
+    /** Both find the learner by number. Moodle keeps a mark that has changed since the row's time. */
+    private List<String> row(Grade grade) {
+        String name = text(grade.report().name());
+        String points = String.valueOf(grade.report().points());
+        String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        return switch (platform) {
+            case MOODLE -> List.of("Participant " + grade.platformId(), name, points, now);
+            case CANVAS -> List.of(name, grade.platformId(), "", "", "", points);
+        };
     }
 
     /** For {@code importziplib.php}, which splits at underscores. Moodle before 4.1 has the last one too. */
