@@ -23,6 +23,9 @@ final class CanvasNames {
     private static final Pattern TEXT_OR_LINK = Pattern.compile("_(?<id>)(?<file>(text|link)\\.html)");
     private static final Pattern YEAR_AND_MONTH = Pattern.compile("20\\d\\d_(\\d|1[012])");
 
+    /** The files were uploaded within days of each other, while the accounts may be years apart. */
+    private static final int FILE_WEIGHT = 20;
+
     private CanvasNames() {}
 
     /** Returns the likeliest reading of each name that has one, unless another name contradicts it. */
@@ -78,7 +81,8 @@ final class CanvasNames {
     /** Canvas numbers its users and files in sequence, so the numbers in one download are of similar size. */
     private static double distance(PlatformName name, List<PlatformName> certain) {
         return certain.stream()
-                .mapToDouble(other -> logRatio(name.id(), other.id()) + logRatio(name.fileId(), other.fileId()))
+                .mapToDouble(other ->
+                        logRatio(name.id(), other.id()) + FILE_WEIGHT * logRatio(name.fileId(), other.fileId()))
                 .min()
                 .orElse(0);
     }

@@ -1,7 +1,11 @@
 package workshop.grading;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import bench.support.ExitCodes;
+import bench.support.UserError;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -30,11 +34,7 @@ public final class GradeFiles implements AutoCloseable {
         this.sheet = sheet;
         this.catalog = catalog;
         this.log = log;
-        Path free = sheet;
-        for (int number = 1; Files.exists(free, LinkOption.NOFOLLOW_LINKS); number++) {
-            free = beside("-unfinished-" + number + ".csv");
-        }
-        this.sheetSoFar = free;
+        this.sheetSoFar = firstFree("-unfinished-");
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
@@ -64,6 +64,9 @@ public final class GradeFiles implements AutoCloseable {
             isUnfinished = false;
             return;
         }
+        if (hasEarlierSheet) {
+            keepEarlierSheetIfLongerThan(grades.size());
+        }
         grades.forEach(this::saveFeedback);
         log.accept("Each learner's feedback is in " + feedbackFolder());
         String title = catalog.assignment().map(GradeFiles::stem).orElse("Gossip Glomers");
@@ -74,6 +77,28 @@ public final class GradeFiles implements AutoCloseable {
         if (!sheetSoFar.equals(sheet)) {
             sheetSoFar.toFile().delete();
         }
+    }
+
+    /** Grading one late submission must not cost the marks of the class. A spreadsheet may have changed the encoding. */
+    private void keepEarlierSheetIfLongerThan(int rows) {
+        try {
+            int earlierRows = Files.readAllLines(sheet, ISO_8859_1).size() - 1;
+            if (earlierRows > rows) {
+                Path kept = Files.copy(sheet, firstFree("-earlier-"));
+                log.accept("The earlier sheet had more learners, so it is kept as " + kept);
+            }
+        } catch (IOException e) {
+            throw new UserError("cannot keep a copy of " + sheet + ": " + UserError.reason(e), ExitCodes.IO_ERROR);
+        }
+    }
+
+    /** Returns the sheet's own path if nothing is there, and otherwise a numbered one beside it. */
+    private Path firstFree(String label) {
+        Path free = sheet;
+        for (int number = 1; Files.exists(free, LinkOption.NOFOLLOW_LINKS); number++) {
+            free = beside(label + number + ".csv");
+        }
+        return free;
     }
 
     private void saveFeedback(Grade grade) {

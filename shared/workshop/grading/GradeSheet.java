@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import workshop.PlatformName;
 import workshop.Status;
 import workshop.WorkspaceReport;
@@ -14,6 +13,7 @@ import workshop.WorkspaceReport.Row;
 /** A class's results as CSV for a spreadsheet, with one row per learner. */
 public final class GradeSheet {
     private static final String VERSION = "1";
+    private static final int MAX_NAMES_SHOWN = 5;
 
     /** Without it, Excel does not read the file as UTF-8. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -55,16 +55,23 @@ public final class GradeSheet {
     private static String sameCode(Grade grade, List<Grade> grades, List<String> exerciseIds) {
         var matches = new ArrayList<String>();
         for (String id : exerciseIds.stream().filter(grade.code()::containsKey).toList()) {
-            String classmates = grades.stream()
+            List<String> classmates = grades.stream()
                     .filter(other -> other != grade
                             && grade.code().get(id).equals(other.code().get(id)))
                     .map(Grade::label)
-                    .collect(Collectors.joining(", "));
+                    .toList();
             if (!classmates.isEmpty()) {
-                matches.add(classmates + " in " + id);
+                matches.add(firstFew(classmates) + " in " + id);
             }
         }
         return String.join("; ", matches);
+    }
+
+    /** Shortens a list to fit in a cell. */
+    static String firstFew(List<String> names) {
+        int shown = Math.min(names.size(), MAX_NAMES_SHOWN);
+        String rest = shown < names.size() ? " and " + (names.size() - shown) + " more" : "";
+        return String.join(", ", names.subList(0, shown)) + rest;
     }
 
     /** A workspace that was not verified gets no points, not even zero. */

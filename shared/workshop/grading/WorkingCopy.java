@@ -31,7 +31,6 @@ final class WorkingCopy {
     /** One byte more than a workspace's file may have, so that the judge can say that it is too large. */
     private static final int MAX_BYTES_READ = (1 << 20) + 1;
 
-    private static final int MAX_NAMES_SHOWN = 5;
     private static final Pattern COPIED = Pattern.compile("(?i).*\\.java|progress\\.json|assignment/assignment\\.toml");
 
     /** Folders of a workspace or an IDE that hold no answers. */
@@ -74,9 +73,10 @@ final class WorkingCopy {
         if (mayHaveLostAllWork) {
             notes.add(refusal("it has no other answer"));
         } else if (answers.isEmpty()) {
+            String found = GradeSheet.firstFew(files.stream().map(Entry::path).toList());
             notes.add("No file is named like an exercise, such as "
                     + fileOf(catalog.exercises().getFirst()).getFileName() + ". "
-                    + (files.isEmpty() ? "The submission is empty." : "The submission has " + firstNames(files) + "."));
+                    + (files.isEmpty() ? "The submission is empty." : "The submission has " + found + "."));
         }
         noteUngraded(catalog);
     }
@@ -243,13 +243,6 @@ final class WorkingCopy {
 
     private static String names(List<Entry> entries) {
         return entries.stream().map(Entry::path).collect(Collectors.joining(", "));
-    }
-
-    private static String firstNames(List<Entry> entries) {
-        String shown = names(entries.stream().limit(MAX_NAMES_SHOWN).toList());
-        return entries.size() > MAX_NAMES_SHOWN
-                ? shown + " and " + (entries.size() - MAX_NAMES_SHOWN) + " more"
-                : shown;
     }
 
     private static String text(Entry file) throws IOException {

@@ -108,6 +108,38 @@ class MarksTest {
     }
 
     @Test
+    void gradingOneLearnerAgainKeepsTheMarksOfTheClass() throws IOException {
+        handIn("ada_101_5001_Stage1.java", CODE);
+        handIn("bo_102_5002_Stage1.java", CODE);
+        List<String> ofClass = grade(_ -> PASSED);
+        download.remove("ada_101_5001_Stage1.java");
+
+        assertEquals(1, grade(_ -> PASSED).size());
+
+        assertEquals(ofClass, rows("grades-earlier-1.csv"));
+        assertContains(log.toString(), "grades-earlier-1.csv");
+    }
+
+    @Test
+    void aStudentNumberInAFilesNameIsNotTakenForCanvassNumber() throws IOException {
+        handIn("ada_4521_950000_1234567_Stage1.java", CODE);
+        handIn("bo_185000_950420_Stage1.java", CODE);
+
+        grade(_ -> PASSED);
+
+        assertEquals(List.of("\"ada\",4521,,,,3", "\"bo\",185000,,,,3"), rows("grades-for-canvas.csv"));
+    }
+
+    @Test
+    void aCommonSolutionDoesNotListTheWholeClassInEveryRow() throws IOException {
+        for (String learner : List.of("a", "b", "c", "d", "e", "f", "g", "h")) {
+            handIn(learner + "/Stage1.java", CODE);
+        }
+
+        assertContains(grade(_ -> PASSED).getFirst(), "\"b, c, d, e, f and 2 more in 1\"");
+    }
+
+    @Test
     void moodleGetsMarksAndFeedbackByNumber() throws IOException {
         handIn("Ng, Jo_101_assignsubmission_file/Stage1.java", CODE);
         handIn("Ng, Jo_102_assignsubmission_file/notes.txt", "");
