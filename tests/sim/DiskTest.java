@@ -142,6 +142,7 @@ class DiskTest {
         assertEquals(0, check.exit(), check::toString);
         Check inMemory =
                 Check.run("check", "3a", "--processes", "--nemesis", "kill", "--rate", "50", "--time-limit", "5");
-        assertTrue(inMemory.exit() == 1 && inMemory.out().contains("lost ("), inMemory::toString);
+        // The other tests may keep the machine busy, and then the verdict is vacuous.
+        assertTrue(inMemory.exit() != 0 && inMemory.out().contains("lost ("), inMemory::toString);
     }
 }

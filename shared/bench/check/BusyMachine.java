@@ -9,6 +9,7 @@ import bench.run.Outcome;
 import bench.run.ProcessNotes;
 import bench.run.Ruling;
 import bench.run.Symptom;
+import bench.run.Verdict;
 import java.util.List;
 
 /**
@@ -18,7 +19,7 @@ import java.util.List;
 final class BusyMachine {
     private BusyMachine() {}
 
-    /** An undecided run keeps its anomalies as warnings, but not the advice for nodes that are silent by mistake. */
+    /** An undecided run keeps its anomalies as warnings, but nodes that started slowly are not told to flush. */
     static Run judge(Run run) {
         if (run.load().isEmpty() || !run.failed()) {
             return run;
@@ -29,7 +30,7 @@ final class BusyMachine {
         }
         Outcome doubted = run.outcome()
                 .withOnly(found.stream()
-                        .filter(anomaly -> !anomaly.type().equals(ProcessNotes.SILENT_NODES))
+                        .filter(anomaly -> !anomaly.equals(ProcessNotes.NO_REPLY_TO_INIT))
                         .map(anomaly -> Ruling.asWarning(anomaly, ""))
                         .toList());
         String reason = "the machine was busy, which may have caused what the judge saw (" + seenIn(doubted)
@@ -38,14 +39,17 @@ final class BusyMachine {
     }
 
     /**
-     * Whether a repeat takes the place of an undecided run. If that run's replies were all on time, a race is as likely
-     * as load, and load can also hide a race. So only a pass on an idle machine clears it.
+     * Whether a repeat takes the place of an undecided run. A race can leave work unfinished too, and load can hide a
+     * race, so only a pass on an idle machine clears that suspicion.
      */
     static boolean isReplacedBy(Run undecided, Run repeat) {
-        return repeat.failed()
-                || repeat.isUndecided()
-                || repeat.load().isEmpty()
-                || undecided.outcome().anomalies().stream().anyMatch(BusyMachine::isLate);
+        if (repeat.outcome().verdict() != Verdict.PASS) {
+            return repeat.failed() || repeat.isUndecided();
+        }
+        return repeat.load().isEmpty()
+                || undecided.outcome().anomalies().stream()
+                        .map(Anomaly::type)
+                        .noneMatch(AnomalyTrait.UNFINISHED::appliesTo);
     }
 
     static String seenIn(Outcome outcome) {

@@ -90,9 +90,9 @@ public record CheckResult(
         return runs().filter(Run::failed).min(MOST_INSTRUCTIVE);
     }
 
-    /** Returns the run that stands for the check: the first failure, or else the first run, if any has finished. */
+    /** Returns the run that stands for the check: a failure, or else one that load left undecided, or the first. */
     public Optional<Run> decisiveRun() {
-        return firstFailure().or(() -> runs().findFirst());
+        return firstFailure().or(() -> runs().min(Comparator.comparing(run -> !run.wasCrowdedOut())));
     }
 
     /** Returns the first run of a series that proved nothing. */

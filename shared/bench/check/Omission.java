@@ -62,8 +62,8 @@ public final class Omission {
                 .filter(run -> run.load().isPresent() || run.outcome().stats().invocations() == 0)
                 .count();
         String text =
-                "left out: " + hindered + " of the small runs, which could not look for races on so busy a machine."
-                        + " To get them, close other programs, or check with --jobs 1";
+                "left out: " + hindered + " of the small runs, because the machine was busy or their nodes did not"
+                        + " start. They need an idle machine, and heavy nodes also need --jobs 1";
         return hindered == 0 ? Optional.empty() : Optional.of(text);
     }
 

@@ -8,7 +8,6 @@ import bench.explain.waits.Stall;
 import bench.history.History;
 import bench.history.Operation;
 import bench.run.Failure;
-import bench.run.FloodOnset;
 import bench.run.Symptom;
 import bench.slice.Recording;
 import bench.source.SourceProblem;

@@ -10,13 +10,15 @@ import node.RpcError;
 
 /** Says what the verdict on a run of processes would hide: that few operations succeeded, or that a node fell silent. */
 public final class ProcessNotes {
-    public static final String SILENT_NODES = "silent nodes";
+    private static final String SILENT_NODES = "silent nodes";
 
     private static final int LAST_LINES = 8;
 
-    private static final String NO_REPLY_TO_INIT =
+    public static final Anomaly NO_REPLY_TO_INIT = Anomaly.warns(
+            SILENT_NODES,
+            1,
             "a node must start and reply to init within that time. If it starts quickly, check that it ends each"
-                    + " message with a newline, and flushes stdout";
+                    + " message with a newline, and flushes stdout");
 
     /** Two mistakes look alike from outside, and are so common that they are named. */
     private static final String NO_REPLY_AT_ALL =
@@ -29,7 +31,7 @@ public final class ProcessNotes {
         if (outcome.hasNodeFailure()) {
             boolean hasInitTimedOut =
                     run.dispatcher() == null && !run.startUpTimeouts().isEmpty();
-            return hasInitTimedOut ? outcome.with(Anomaly.warns(SILENT_NODES, 1, NO_REPLY_TO_INIT)) : outcome;
+            return hasInitTimedOut ? outcome.with(NO_REPLY_TO_INIT) : outcome;
         }
         var notes = new ArrayList<String>();
         if (gotNoReply(outcome)) {

@@ -13,6 +13,7 @@ import bench.report.CheckSummary;
 import bench.report.CheckSummary.AnomalyTotal;
 import bench.run.Judge;
 import bench.run.Outcome;
+import bench.run.ProcessNotes;
 import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -81,7 +82,8 @@ class BusyMachineTest {
     private static Stream<Anomaly> anomaly(String type) {
         return switch (type) {
             case "ok", "no reads" -> Stream.empty();
-            case BUSY, "silent nodes" -> Stream.of(Anomaly.warns(type, 1, ""));
+            case "silent nodes" -> Stream.of(ProcessNotes.NO_REPLY_TO_INIT);
+            case BUSY -> Stream.of(Anomaly.warns(type, 1, ""));
             case "late init" -> Stream.of(new Symptom.Late().fails(Outcome.NODE_FAILURE, ""));
             default -> Stream.of(Anomaly.fails(type, 1, ""));
         };
@@ -89,24 +91,27 @@ class BusyMachineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        2   | lost, late answer                         | fail
-        2   | lost, late answer, busy machine           | vacuous
-        2   | too slow, busy machine                    | vacuous
-        2   | late init                                 | fail
-        2   | late init, busy machine                   | vacuous
-        2   | node failure, busy machine                | fail
-        2   | late answer, phantom, busy machine        | fail
-        2   | too slow, too many messages, busy machine | fail
-        2   | busy machine                              | pass
-        2   | lost, busy machine / lost                 | fail
-        2   | lost, busy machine / ok                   | pass
-        2   | lost, busy machine / busy machine         | vacuous
-        2   | late answer, busy machine / busy machine  | pass
-        201 | lost                                      | fail
-        201 | lost, busy machine                        | vacuous
-        201 | lost, busy machine / lost                 | fail
-        201 | phantom, busy machine                     | fail
-        201 | late answer                               | pass
+        2   | lost, late answer                           | fail
+        2   | lost, late answer, busy machine             | vacuous
+        2   | too slow, busy machine                      | vacuous
+        2   | late init                                   | fail
+        2   | late init, busy machine                     | vacuous
+        2   | node failure, busy machine                  | fail
+        2   | late answer, phantom, busy machine          | fail
+        2   | too slow, too many messages, busy machine   | fail
+        2   | busy machine                                | pass
+        2   | lost, busy machine / lost                   | fail
+        2   | lost, busy machine / ok                     | pass
+        2   | lost, busy machine / busy machine           | vacuous
+        2   | late answer, busy machine / busy machine    | pass
+        2   | lost, too slow, busy machine / busy machine | vacuous
+        2   | lost, busy machine / no reads               | vacuous
+        2   | never ok / ok                               | fail
+        201 | lost                                        | fail
+        201 | lost, busy machine                          | vacuous
+        201 | lost, busy machine / lost                   | fail
+        201 | phantom, busy machine                       | fail
+        201 | late answer                                 | pass
         """)
     void oneRunDecidesAlthoughAllOthersPass(long seed, String script, String verdict) {
         for (int lanes : List.of(0, 2)) {
@@ -146,6 +151,13 @@ class BusyMachineTest {
         assertEquals(
                 List.of("lost", BUSY),
                 summary.anomalies().stream().map(AnomalyTotal::type).toList());
+    }
+
+    @Test
+    void theReportShowsTheUndecidedRun() {
+        CheckResult result = Checks.run(new Scripted(Map.of(2L, "lost, busy machine"), 2).request());
+
+        assertEquals(2, result.decisiveRun().orElseThrow().seed());
     }
 
     @Test

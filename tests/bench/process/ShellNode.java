@@ -17,11 +17,6 @@ public final class ShellNode {
         return write(folder, onStart, "reply echo_ok ',\"echo\":\"wrong\"'");
     }
 
-    /** Writes a node that replies to every echo with the error of this code. */
-    public static Path failing(Path folder, String onStart, int code) throws IOException {
-        return write(folder, onStart, "reply error ',\"code\":" + code + "'");
-    }
-
     private static Path write(Path folder, String onStart, String onEcho) throws IOException {
         String loop = Script.node(folder, Script.INIT, onEcho).getLast();
         return Script.executable(folder.resolve("node"), "#!/bin/sh\n" + onStart + "\nexec /bin/sh '" + loop + "'\n");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import bench.explain.FloodOnset;
 import cli.Check;
 import java.time.Duration;
 import java.time.Instant;

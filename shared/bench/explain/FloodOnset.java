@@ -1,4 +1,4 @@
-package bench.run;
+package bench.explain;
 
 import bench.history.History;
 import java.util.ArrayDeque;
