@@ -19,7 +19,8 @@ import sim.fault.Cut;
  * servers' messages from the first operation on.
  *
  * <p>The final phase asks every node the same, and shrinking does not reduce it. So it is shown only up to the checker's
- * evidence, and without the other requests that change nothing. Each type of server message appears all the same.
+ * evidence, and without the other requests that change nothing. Its first failed operation, and each type of server
+ * message, appear all the same.
  */
 final class RunOutline {
     private static final Set<String> STORE_UPDATES = Set.of("write_ok", "cas_ok");
@@ -59,6 +60,11 @@ final class RunOutline {
     private void addRequests(List<TracedOperation> evidence, int end) {
         graph.mainOperations().forEach(operation -> shown.addAll(operation.requests()));
         evidence.forEach(operation -> shown.addAll(operation.requests()));
+        graph.operations().stream()
+                .skip(graph.mainOperations().size())
+                .filter(each -> !each.operation().isOk() && !each.requests().isEmpty())
+                .findFirst()
+                .ifPresent(failed -> shown.addAll(failed.requests()));
         graph.operations().forEach(operation -> skipped.addAll(operation.requests()));
         IntStream.range(0, end)
                 .filter(this::isEffect)
@@ -87,7 +93,8 @@ final class RunOutline {
             if (!message.isBetweenServers() || message.request().isPresent() || message.sent() < start) {
                 continue;
             }
-            if (message.sent() < end
+            boolean isForShownRequest = message.origin().filter(shown::contains).isPresent();
+            if ((message.sent() < end || isForShownRequest)
                     && message.origin().filter(skipped::contains).isEmpty()) {
                 shown.add(message);
                 types.add(message.type());

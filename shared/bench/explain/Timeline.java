@@ -38,12 +38,10 @@ final class Timeline {
 
     private final EventGraph graph;
     private final TraceRows traceRows;
-    private final Set<TracedMessage> operations;
 
     private Timeline(EventGraph graph, Stream<Integer> marked) {
         this.graph = graph;
         this.traceRows = new TraceRows(graph, marked);
-        this.operations = Set.copyOf(graph.mainRequests());
     }
 
     /** Marks the checker's evidence and the finding's events. */
@@ -119,7 +117,7 @@ final class Timeline {
 
     private boolean isOperation(Row row) {
         return graph.messageOf(row.events().getFirst())
-                .filter(message -> operations.contains(message.request().orElse(message)))
+                .filter(message -> !message.isBetweenServers())
                 .isPresent();
     }
 
@@ -149,7 +147,7 @@ final class Timeline {
                 shown.stream().flatMap(id -> faultsOf(id).stream()).collect(Collectors.toSet());
         Predicate<TracedMessage> isHidden =
                 message -> !shown.contains(message.sent()) && !shown.contains(traceRows.rowOf(message));
-        Stream<String> requests = operations.stream().filter(isHidden).map(_ -> "operation");
+        Stream<String> requests = graph.mainRequests().stream().filter(isHidden).map(_ -> "operation");
         Stream<String> faults = graph.effectiveFaults().stream()
                 .filter(act -> !shownFaults.contains(act))
                 .map(_ -> "fault");
