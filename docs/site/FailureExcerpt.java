@@ -18,7 +18,7 @@ import site.RecordedRun.Message;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Chooses the events that the diagram of a failure shows: those of its explanation, and enough others to follow each
+ * Chooses the events that the diagram of a failure shows: those that its explanation marks, and enough others to follow each
  * value back to the client that wrote it. An explanation follows only one value, but a race needs two.
  */
 final class FailureExcerpt {
@@ -80,6 +80,9 @@ final class FailureExcerpt {
             if (isNew) {
                 values(message).forEach(value -> pending.addAll(source(value, message)));
                 firstAttempt(message).ifPresent(pending::add);
+                if (message.request() >= 0) {
+                    pending.add(run.messages().get(message.request()));
+                }
             }
         }
         return run.messages().stream()

@@ -8,6 +8,7 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedOperation;
+import bench.explain.graph.TracedTask;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,7 +45,7 @@ final class Timeline {
         this.traceRows = new TraceRows(graph, marked);
     }
 
-    /** Marks the checker's evidence and the finding's events. */
+    /** Marks the checker's evidence, the finding's events, and the operations that led to those. */
     static List<Line> of(FailedRun failed, Finding finding, boolean isShrunk) {
         EventGraph graph = failed.graph();
         Stream<TracedOperation> context =
@@ -52,9 +53,15 @@ final class Timeline {
         Stream<Integer> requests = Stream.concat(failed.evidence().stream().limit(MAX_EVIDENCE), context)
                 .flatMap(operation -> operation.requests().stream().limit(1))
                 .map(TracedMessage::sent);
-        Stream<Integer> found = Stream.concat(
-                finding.culprits().stream(), finding.events().stream().filter(id -> !failed.isBackground(id)));
-        var timeline = new Timeline(graph, Stream.concat(requests, found));
+        List<Integer> found = Stream.concat(
+                        finding.culprits().stream(), finding.events().stream().filter(id -> !failed.isBackground(id)))
+                .toList();
+        Stream<Integer> origins = found.stream()
+                .flatMap(id -> graph.taskOf(id).flatMap(TracedTask::origin).stream())
+                .filter(graph.mainRequests()::contains)
+                .map(TracedMessage::sent);
+        var timeline =
+                new Timeline(graph, Stream.of(requests, found.stream(), origins).flatMap(ids -> ids));
         // In a busy run, the neighbours of a row have nothing to do with it.
         boolean isBusy = !isShrunk && graph.operations().size() > MAX_ROWS;
         if (isBusy || graph.messages().size() > MAX_MESSAGES) {
