@@ -138,8 +138,11 @@ final class SlideDeck {
             throw problem("end the exercise at " + step.time + " with its duration, as in (12 minutes)");
         }
         slide.append(duration.replaceFirst(""));
-        for (String command : slide.select("code").eachText()) {
+        List<String> commands = slide.select("code").eachText();
+        for (String command : commands) {
+            // A bug's task can give away the exercise before it.
             catalog.find(command.replace(WATCH, ""))
+                    .filter(exercise -> !exercise.isFindTheBug() || commands.size() == 1)
                     .map(exercise -> exercise.isFindTheBug() ? exercise.task() : exercise.summary())
                     .ifPresent(task -> slide.appendElement("p").addClass("task").text(task));
         }
