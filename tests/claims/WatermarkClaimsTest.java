@@ -87,7 +87,7 @@ final class WatermarkClaimsTest extends LogExperiments {
         assertFalse(output.contains("diverged"), output);
     }
 
-    @Claim(page = PAGE, says = "its hardened form>>, which loses only the latest sends")
+    @Claim(page = PAGE, says = "its hardened form>>, which loses only what a crashed node had not passed on")
     void theHardenedLogLosesOnlyWhatItHadNotPassedOn() {
         assertEquals(List.of(1L, 3L), afterARestart("5c-hardened"));
     }
