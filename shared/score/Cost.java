@@ -10,7 +10,6 @@ import node.Json;
  * The summary of {@link Samples} that JSON results hold. A number is the mean over the seeds, unless it is a maximum.
  *
  * @param serverBytesPerOp null in a file from before bytes were counted
- * @param divergedLogs the logs that end early for some client, in the seeds that have any; null if none has
  * @param stableLatencyMs null if the workload has none
  * @param worstLagMs null if the workload has none
  * @param missingValues the broadcast values that some node lacks at the end of a run; null if none were counted
