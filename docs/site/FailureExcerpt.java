@@ -80,7 +80,7 @@ final class FailureExcerpt {
             if (isNew) {
                 values(message).forEach(value -> pending.addAll(source(value, message)));
                 firstAttempt(message).ifPresent(pending::add);
-                if (message.request() >= 0) {
+                if (message.request() >= 0 && !RecordedRun.isClient(message.to())) {
                     pending.add(run.messages().get(message.request()));
                 }
             }

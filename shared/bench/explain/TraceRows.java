@@ -98,7 +98,7 @@ final class TraceRows {
     }
 
     private boolean isLate(TracedMessage message) {
-        return graph.nanos(arrival(message)) - graph.nanos(moment(message.sent())) > LATE_NANOS;
+        return graph.nanos(arrival(message)) - graph.nanos(message.sent()) > LATE_NANOS;
     }
 
     private boolean isInterleaved(TracedMessage request, TracedMessage reply) {
@@ -141,13 +141,16 @@ final class TraceRows {
                 + time(moment(events.getLast()));
     }
 
-    /** Says when a message arrived, if the order of the rows would suggest otherwise. */
+    /** Says when a message was sent or arrived, if the order of the rows would suggest otherwise. */
     private String arrivalNote(TracedMessage message, Set<Integer> firsts) {
         int arrival = arrival(message);
         boolean isOvertaken = sentBetween(moment(message.sent()), arrival, firsts)
                 .anyMatch(later -> later.dest().equals(message.dest()) && later.arrivesBefore(arrival));
         if (message.fault().isPresent() || !isOvertaken && !isLate(message)) {
             return "";
+        }
+        if (moment(message.sent()) == arrival) {
+            return "sent " + graph.when(message.sent());
         }
         return time(arrival).equals(time(message.sent())) ? "overtaken" : "arrives " + graph.when(arrival);
     }
@@ -159,7 +162,7 @@ final class TraceRows {
                 .filter(reply -> !time(reply).equals(time(request.sent())))
                 .filter(reply -> sentBetween(arrival(request), reply, firsts)
                         .map(TracedMessage::src)
-                        .anyMatch(Endpoints::isClient))
+                        .anyMatch(src -> Endpoints.isClient(src) && !src.equals(request.src())))
                 .map(reply -> " " + graph.when(reply))
                 .orElse("");
     }
@@ -185,7 +188,7 @@ final class TraceRows {
                     case Event.Changed changed -> step(id, Phrases.change(changed));
                     case Event.Declared declared -> step(id, Phrases.declaration(declared));
                     case Event.Awaits _ -> step(id, "awaits");
-                    case Event.Threw threw when threw.isStop() -> step(id, threw.message());
+                    case Event.Threw threw when threw.isStop() -> step(id, "is stopped by the simulator");
                     case Event.Threw threw -> step(id, "throws " + Phrases.exception(threw));
                     case Event.Ended _ -> step(id, "the task ends");
                     case Event.Began began -> new Cells("", FaultPhrases.begin(began.act()), "");

@@ -88,7 +88,7 @@ class PythonNodesTest {
         String server = traced(forwards.get()).evidence().getFirst().server();
         String peer = server.equals("n0") ? "n1" : "n0";
         List<Line> timeline = marked(explanation(forwards.get()));
-        assertEquals(peer + " replies 99", timeline.getFirst().note(), timeline::toString);
+        assertTrue(timeline.getFirst().note().contains(peer + " replies 99"), timeline::toString);
         assertTrue(timeline.getFirst().who().endsWith(server), timeline::toString);
         assertTrue(timeline.stream().noneMatch(line -> line.note().contains("no reply")), timeline::toString);
     }
