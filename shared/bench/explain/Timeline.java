@@ -76,7 +76,10 @@ final class Timeline {
         var rows = new ArrayList<>(timeline.traceRows.of(RunOutline.of(graph, List.of())));
         List<Row> marked =
                 steps.stream().map(step -> new Row(step, List.of(step.event()))).toList();
-        marked.forEach(step -> rows.removeIf(row -> row.events().equals(step.events())));
+        // A step replaces the row of its message, unless that row also has an operation's result or a fault.
+        rows.removeIf(row -> marked.stream().map(Row::events).anyMatch(row.events()::equals)
+                && !timeline.isOperation(row)
+                && timeline.faultsOf(row.events().getFirst()).isEmpty());
         rows.addAll(0, marked);
         rows.sort(Comparator.comparing(row -> row.line().timeMs()));
         return timeline.fitted(rows);
