@@ -44,6 +44,7 @@ public final class ProcessNode implements Server, Endpoint {
     private final List<Envelope> waiting = new ArrayList<>();
     private Phase phase = Phase.DOWN;
     private boolean isStopped;
+    private boolean isShutDown;
 
     /**
      * Puts the node on the network, without starting it.
@@ -77,7 +78,10 @@ public final class ProcessNode implements Server, Endpoint {
         }
     }
 
-    private void startProcess(Phase next) {
+    private synchronized void startProcess(Phase next) {
+        if (isShutDown) {
+            return;
+        }
         try {
             Path disk = disks.of(engine.nodeIds().indexOf(id));
             incarnations.add(new ProcessHost(engine, loop, id, command, disk, listener));
@@ -231,8 +235,14 @@ public final class ProcessNode implements Server, Endpoint {
         return current().lastLogLines();
     }
 
+    /** If the run was interrupted, a task of its event loop may still be about to start a process. */
+    private synchronized void forbidStarts() {
+        isShutDown = true;
+    }
+
     /** Kills the nodes' processes, and waits for the rest of their logs. Call it after the event loop has ended. */
     public static void shutDown(List<ProcessNode> nodes) {
+        nodes.forEach(ProcessNode::forbidStarts);
         Children.kill(nodes.stream()
                 .filter(node -> !node.isDown())
                 .map(node -> node.current().process())
