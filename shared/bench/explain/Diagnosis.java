@@ -33,7 +33,9 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
     /** The text apart from the trace. A longer one loses rows of its table of fields, and then its later steps. */
     private static final int MAX_LINES = 18;
 
-    private static final int LONGEST_PROBLEM = 250;
+    /** Has room for every step of a cycle of transactions. */
+    private static final int LONGEST_PROBLEM = 1_000;
+
     private static final int QUOTED_FIELDS = 3;
 
     /** What an explanation says about the original run and about its size. At most one of the last two is not null. */
@@ -113,7 +115,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
     private String problem() {
         String text =
                 Phrases.abbreviate(run.anomaly().text().lines().findFirst().orElse(""), LONGEST_PROBLEM);
-        return text.endsWith(".") ? text : text + ".";
+        return text.matches(".*[.!…]") ? text : text + ".";
     }
 
     private List<Quote> quotes(Heading heading, List<Line> events, List<String> why, String fields) {

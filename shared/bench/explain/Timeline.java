@@ -65,7 +65,7 @@ final class Timeline {
         // In a busy run, the neighbours of a row have nothing to do with it.
         boolean isBusy = !isShrunk && graph.operations().size() > MAX_ROWS;
         if (isBusy || graph.messages().size() > MAX_MESSAGES) {
-            return timeline.excerpt(timeline.traceRows.of(List.of()));
+            return timeline.excerpt(timeline.traceRows.marked());
         }
         return timeline.fitted(timeline.traceRows.of(RunOutline.of(graph, failed.evidence())));
     }

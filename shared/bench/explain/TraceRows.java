@@ -45,17 +45,17 @@ final class TraceRows {
         return Stream.concat(Stream.of(request), request.replies().stream()).map(TracedMessage::sent);
     }
 
+    /** Returns only the marked rows. They are not folded, because a count would miss the unmarked repeats. */
+    List<Row> marked() {
+        return rows(withMarks(List.of()).stream().map(List::of).toList());
+    }
+
     /** Returns the rows of these events and of the marked ones, in order. */
     List<Row> of(Collection<Integer> events) {
-        List<Integer> ids = Stream.concat(events.stream(), marks.stream())
-                .map(id -> graph.messageOf(id).map(this::rowOf).orElse(id))
-                .distinct()
-                .sorted(Comparator.comparing(this::moment))
-                .toList();
         var messages = new ArrayList<TracedMessage>();
         var exceptions = new HashMap<Optional<Cells>, List<Integer>>();
         var groups = new ArrayList<List<Integer>>();
-        for (int id : ids) {
+        for (int id : withMarks(events)) {
             switch (graph.event(id)) {
                 case Event.Sent sent -> messages.add(graph.message(sent.message()));
                 case Event.Threw _ ->
@@ -69,6 +69,18 @@ final class TraceRows {
         for (List<TracedMessage> repeats : Repeats.of(messages, graph, marks, this::isUnusual)) {
             groups.add(repeats.stream().map(TracedMessage::sent).toList());
         }
+        return rows(groups);
+    }
+
+    private List<Integer> withMarks(Collection<Integer> events) {
+        return Stream.concat(events.stream(), marks.stream())
+                .map(id -> graph.messageOf(id).map(this::rowOf).orElse(id))
+                .distinct()
+                .sorted(Comparator.comparing(this::moment))
+                .toList();
+    }
+
+    private List<Row> rows(List<List<Integer>> groups) {
         Set<Integer> firsts = groups.stream().map(List::getFirst).collect(Collectors.toSet());
         return groups.stream()
                 .sorted(Comparator.comparing(group -> moment(group.getFirst())))

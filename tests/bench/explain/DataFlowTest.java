@@ -409,6 +409,20 @@ class DataFlowTest {
         assertFinding(run.finding(), null, 3, "n1 skipped `send()` at line 3, because `seen.contains(701)`");
     }
 
+    @Tag("long")
+    @Test
+    void doesNotBlameARemovalWhileItsTaskIsStillSending() throws Exception {
+        TracedFailure run = set("--node-count 25 --latency 400", ONE_ELEMENT, """
+            record Push(Set<Long> elements) implements Request<AddOk> {}
+            on(Add.class, m -> { seen.add(m.element()); unread.add(m.element()); return new AddOk(); });
+            on(Push.class, m -> { seen.addAll(m.elements()); return new AddOk(); });
+            every(Duration.ofSeconds(1), () -> { var push = new Push(Set.copyOf(unread)); unread.clear();
+                if (!push.elements().isEmpty()) peers().forEach(peer -> retry(() -> rpc(peer, push))); });
+            """);
+        assertSays(run.finding(), null, "It was sent on to");
+        assertAdvice(run, null);
+    }
+
     private static void assertAdvice(TracedFailure run, Advice advice) {
         assertEquals(Optional.ofNullable(advice), run.finding().advice());
     }

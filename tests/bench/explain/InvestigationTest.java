@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.explain.finding.Advice;
+import bench.explain.finding.Facts;
+import bench.explain.graph.EventGraph;
+import bench.explain.graph.FailedRun;
 import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Trial;
@@ -20,6 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import node.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import sim.event.Trace;
 import testing.Runs;
 
 /** An investigation shrinks to the same failure, tests its claims, and can be stopped at any time. */
@@ -63,6 +68,36 @@ class InvestigationTest {
         assertEquals(
                 "This run passes without the partition.",
                 explanation.experiments().getFirst());
+    }
+
+    @Tag("long")
+    @Test
+    void advisesALongerTimeoutIfEveryReplyIsLate() throws SourceProblem {
+        String options = "-w broadcast --node-count 2 --rate 30 --latency 100 --time-limit 2";
+        var trial = new Trial(Exhibit.trials(options).getFirst().options(), new Limits(1.0, null, null));
+        Explanation explanation = Subject.of("tests/bench/explain/nodes/broadcast-short-timeout.java", trial)
+                .explain();
+        assertEquals(Advice.WAIT_FOR_RESPONSE.text(), explanation.advice());
+        assertFalse(
+                explanation.events().stream().anyMatch(row -> row.note().contains("times")),
+                "an excerpt cannot count repeats");
+    }
+
+    @Tag("long")
+    @Test
+    void aCycleIsToldToItsLastStep() throws SourceProblem {
+        String options = "-w txn-rw-register --node-count 1 --rate 500 --time-limit 2 --concurrency 4n"
+                + " --max-writes-per-key 100 --key-count 3 --consistency-models read-uncommitted";
+        Subject subject = Subject.of("tests/gallery/nodes/6b-in-place.java", options);
+        var trace = Trace.withoutStates();
+        var outcome = Runs.simulate(
+                subject.nodes(), subject.failure().trial(), subject.failure().seed(), trace);
+        var run = new FailedRun(outcome.gravest(), EventGraph.of(outcome.history(), trace), Optional.empty());
+        var noFacts = new Facts(run.graph()).toFinding(List.of());
+        String why = new Diagnosis(run, noFacts, Optional.empty(), QuotedLines.NONE, "")
+                .explanation(new Diagnosis.Heading("node", 1, "replay", null, null), FieldTable.EMPTY)
+                .why();
+        assertTrue(why.length() > 250 && why.startsWith(run.anomaly().text()), why);
     }
 
     @Test

@@ -204,6 +204,10 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             return false;
         }
         Holding holding = last.get();
+        if (memory.graph().taskOf(holding.end()).filter(this::isStillSending).isPresent()) {
+            // The task has its own copy, so the removal lost nothing.
+            return true;
+        }
         var why = new Why(memory.graph(), facts);
         boolean isRace = holding.crash().isEmpty() && why.raced(holding.end());
         if (holding.crash().isPresent()) {
@@ -229,6 +233,18 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         }
         facts.show(holding.end());
         return true;
+    }
+
+    /** Returns whether, at the time of the read, a task awaits the reply to a request with the value. */
+    private boolean isStillSending(TracedTask task) {
+        EventGraph graph = memory.graph();
+        List<Integer> latest = task.events().reversed().stream()
+                .filter(id -> id < end)
+                .limit(2)
+                .toList();
+        return latest.size() == 2
+                && graph.event(latest.getFirst()) instanceof Event.Awaits
+                && trail.carriers().stream().anyMatch(copy -> copy.expectsReply() && copy.sent() == latest.getLast());
     }
 
     private boolean isSameLineOfTask(int change, int other) {

@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import sim.event.Event;
 import sim.event.Place;
 
 /** Says where the messages between servers go: by type, by line, and by what they achieve. */
@@ -110,12 +111,24 @@ final class MessageCosts {
         if (response.isPresent()) {
             long nanos = graph.nanos(response.get().start()) - graph.nanos(first.sent());
             statement += "; the response to the first arrived after " + Phrases.time(nanos);
-            boolean isImpatient = copies.getLast().sent() < response.get().start();
+            boolean hasTimedOut = first.expectsReply()
+                    && hasResumedBefore(first, response.get().start());
+            boolean isImpatient =
+                    hasTimedOut || copies.getLast().sent() < response.get().start();
             facts.adviseIf(
                     spread.countIn(first) > 0, isImpatient ? Advice.WAIT_FOR_RESPONSE : Advice.SEND_ONLY_CHANGES);
         }
         facts.say(statement).show(example.sent()).show(first.sent());
         return facts.toFinding(List.of(first.sent(), example.sent()));
+    }
+
+    /** Returns whether the task that awaited a reply went on before an event. */
+    private boolean hasResumedBefore(TracedMessage request, int event) {
+        List<Integer> next = request.sender().stream()
+                .flatMap(task -> task.events().stream())
+                .filter(id -> request.sent() < id && id < event)
+                .toList();
+        return next.size() > 1 && graph.event(next.getFirst()) instanceof Event.Awaits;
     }
 
     private static List<?> content(TracedMessage message) {
