@@ -23,8 +23,8 @@ final class LoadMeter implements AutoCloseable {
     /** A coarse timer or a garbage collection can cause this much delay on an idle machine. */
     private static final long NOISE_NANOS = 50_000_000;
 
-    /** One busy loop per core gives about 2. */
-    private static final double BUSY_SLOWDOWN = 1.4;
+    /** On two cores, a run by itself gives up to 1.3, and one busy loop per core about 2. */
+    private static final double BUSY_SLOWDOWN = 1.5;
 
     private static final Set<LoadMeter> OPEN = ConcurrentHashMap.newKeySet();
 

@@ -56,10 +56,15 @@ public final class Omission {
                 + String.join(", ", causes));
     }
 
-    /** A small run finds a race by its timing, so one that found nothing on a busy machine has not done its work. */
+    /** A small run finds a race by its timing. The start of the other runs slows down the first few on any machine. */
     static Optional<String> byLoad(CheckRequest request, Stream<Run> runs) {
-        long hindered = runs.filter(run -> run.phase() == Phase.SMALL_RUNS && !request.isSimulated())
-                .filter(run -> run.load().isPresent() || run.outcome().stats().invocations() == 0)
+        List<Run> small = runs.filter(run -> run.phase() == Phase.SMALL_RUNS && !request.isSimulated())
+                .toList();
+        boolean wereMostBusy =
+                2 * small.stream().filter(run -> run.load().isPresent()).count() > small.size();
+        long hindered = small.stream()
+                .filter(run -> (wereMostBusy && run.load().isPresent())
+                        || run.outcome().stats().invocations() == 0)
                 .count();
         String text =
                 "left out: " + hindered + " of the small runs, because the machine was busy or their nodes did not"

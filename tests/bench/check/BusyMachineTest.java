@@ -67,7 +67,7 @@ class BusyMachineTest {
             return outcome;
         }
 
-        /** Its official runs have the seeds 1 to 3, and its small runs 99 and 201 to 206. */
+        /** Its official runs have the seeds 1 to 3, and its small runs 49, 50, 99 and 201 to 206. */
         CheckRequest request() {
             return CheckRequest.of(new Subject(Target.named("3b"), this), List.of())
                     .strict()
@@ -182,11 +182,13 @@ class BusyMachineTest {
 
     @Test
     void aPassSaysHowManySmallRunsCouldNotDoTheirWork() {
-        CheckSummary summary = new Scripted(Map.of(201L, BUSY, 202L, "late init"), 2).check();
+        CheckSummary summary = new Scripted(
+                        Map.of(99L, BUSY, 201L, BUSY, 202L, BUSY, 203L, BUSY, 204L, BUSY, 205L, "late init"), 2)
+                .check();
 
         assertEquals("pass", summary.verdict());
-        assertContains(summary.remarks().getFirst(), "left out: 2 of the small runs");
-        assertEquals(List.of(), new Scripted(Map.of(), 2).check().remarks());
+        assertContains(summary.remarks().getFirst(), "left out: 6 of the small runs");
+        assertEquals(List.of(), new Scripted(Map.of(99L, BUSY), 2).check().remarks());
     }
 
     @ParameterizedTest
