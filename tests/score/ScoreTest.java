@@ -32,7 +32,7 @@ final class ScoreTest {
 
     @ParameterizedTest
     @CsvSource({
-        "5c, 5c-cached-offsets, _wrong_ (poll-skip)",
+        "5c, 5c-unstable, _wrong_ (int-poll-skip)",
         "5c, 5c-trusted-counter, _passes; warning: diverged_",
         "6a, 6a-saves-first, _passes; not serializable_",
         "9a, 9a-one-group, _passes; not sharded_"

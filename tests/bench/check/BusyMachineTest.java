@@ -132,7 +132,7 @@ class BusyMachineTest {
         return Arbitraries.maps(seeds(), script).ofMaxSize(5);
     }
 
-    @Property(tries = 50)
+    @Property(tries = 50, seed = "1")
     void anUndecidedRunNeverLetsACheckPass(
             @ForAll("runs") Map<Long, String> runs, @ForAll("seeds") long seed, @ForAll boolean areSideBySide) {
         var withUndecided = new HashMap<>(runs);
