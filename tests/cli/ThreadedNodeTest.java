@@ -6,6 +6,7 @@ import bench.support.ExitCodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class ThreadedNodeTest {
     @RealTime
     @Test
     @FullRun
+    @Tag(RealTime.ALONE)
     void broadcastThatNeverRetriesFailsUnderPartitions() throws IOException {
         String file = broadcastNode("3b-completable-future", "3c-no-retry.java");
 

@@ -15,9 +15,11 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import node.Disk;
 import node.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testing.FullRun;
+import testing.RealTime;
 
 /** What a crash leaves of a node's files. */
 class DiskTest {
@@ -136,13 +138,14 @@ class DiskTest {
 
     @Test
     @FullRun
+    @RealTime
+    @Tag(RealTime.ALONE)
     void aProcessKeepsItsDataAcrossSigkill() {
         Check check = Check.run(
                 "check", DURABLE_NODE, "--processes", "--nemesis", "kill", "--rate", "50", "--time-limit", "5");
         assertEquals(0, check.exit(), check::toString);
         Check inMemory =
                 Check.run("check", "3a", "--processes", "--nemesis", "kill", "--rate", "50", "--time-limit", "5");
-        // The other tests may keep the machine busy, and then the verdict is vacuous.
-        assertTrue(inMemory.exit() != 0 && inMemory.out().contains("lost ("), inMemory::toString);
+        assertTrue(inMemory.exit() == 1 && inMemory.out().contains("lost ("), inMemory::toString);
     }
 }

@@ -14,6 +14,6 @@ import org.junit.jupiter.api.Tag;
 public @interface RealTime {
     String TAG = "real-time";
 
-    /** A further tag, for a test whose verdict depends on latency. It runs last, with the machine to itself. */
+    /** A further tag, for a test whose verdict depends on latency or load. It runs last, and alone. */
     String ALONE = "alone";
 }
