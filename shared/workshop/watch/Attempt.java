@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import score.Change;
 import workshop.Pass;
+import workshop.Status;
 import workshop.Workspace;
 import workshop.exercise.Exercise;
 import workshop.judge.JudgeEvent;
@@ -54,6 +55,9 @@ final class Attempt {
         switch (verdict) {
             case Judgement.Passed passed -> workspace.recordPass(exercise, Pass.of(fingerprint, passed));
             case Judgement.Failed failed -> workspace.recordFailure(exercise, Optional.of(failed.anomaly()));
+            case Judgement.Inconclusive _ when workspace.status(exercise) == Status.PASSED -> {
+                // A busy machine must not take back a pass.
+            }
             case Judgement.Inconclusive _, Judgement.NotRunnable _ ->
                 workspace.recordFailure(exercise, Optional.empty());
             case Judgement.Aborted _ -> {
