@@ -43,5 +43,9 @@ final class TwoWaits implements Scenario {
         narration.step("The hub's timer fires at 800 ms, and later a client reads from n2.");
         cluster.runFor(ofSeconds(1));
         narration.observe(broadcasts.read("n2")).both(List.of(7, 8, 9), "One batch has brought n2 all three values.");
+        narration
+                .observe(inspector.serverMessages().size())
+                .firstAttempt(8, "That took eight messages in all.")
+                .solution(4, "That took four messages in all.");
     }
 }

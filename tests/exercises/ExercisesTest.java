@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import bench.explain.story.PrintedTrace;
+import bench.run.Stage;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import workshop.judge.Submission;
-import bench.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 import workshop.judge.ExerciseCheck;
 import workshop.judge.Judgement;
+import workshop.judge.Submission;
 
 /** Judges every exercise in a new workspace, exactly as {@code watch} does. */
 @Tag("long")
