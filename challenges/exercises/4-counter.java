@@ -31,7 +31,7 @@ final class Stage4 extends Node {
     private final Kv<Long> store = new Kv<>(this, Kv.SEQ, Long.class);
 
     Stage4() {
-        // TODO: These two handlers would be right if this node were the store's only client. It is one of three.
+        // TODO: These two handlers would be right on a single node that served one request at a time.
         on(Add.class, request -> {
             store.write(KEY, storedValue() + request.delta());
             return new AddOk();

@@ -67,7 +67,8 @@ final class Stage6c extends Node {
             if (op.kind().equals("r")) {
                 results.add(new Op("r", op.key(), read(op.key())));
             } else {
-                // TODO: Each write is published by itself, before its transaction has finished.
+                // TODO: Each write is published by itself, before its transaction has finished. It is also ordered by
+                // itself, so two transactions that write the same two keys can each win one of them.
                 clock++;
                 var write = new Write(op.key(), op.value(), clock, id());
                 install(write);

@@ -370,9 +370,8 @@ public final class Workspace {
         if (isMissing(exercise)) {
             return false;
         }
-        var starter = ExerciseSource.starter(exercise).strip();
         return source(exercise)
-                .filter(source -> source.text().strip().equals(starter))
+                .filter(source -> StarterVersions.isUntouched(exercise, source.text()))
                 .isEmpty();
     }
 

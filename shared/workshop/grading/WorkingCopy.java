@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import workshop.ExerciseSource;
+import workshop.StarterVersions;
 import workshop.TextFiles;
 import workshop.Workspace;
 import workshop.exercise.Catalog;
@@ -140,11 +141,12 @@ final class WorkingCopy {
             return;
         }
         recognised.addAll(candidates);
-        var texts = new HashSet<>(Set.of(ExerciseSource.starter(exercise).strip()));
+        var texts = new HashSet<String>();
         var edited = new ArrayList<Entry>();
         for (Entry candidate : candidates) {
-            boolean isNew = texts.add(text(candidate));
-            if (isNew) {
+            String text = text(candidate);
+            boolean isNew = texts.add(text);
+            if (isNew && !StarterVersions.isUntouched(exercise, text)) {
                 edited.add(candidate);
             }
         }
@@ -224,8 +226,7 @@ final class WorkingCopy {
             String text = text(file);
             boolean isStarter = catalog.all().stream()
                     .filter(exercise -> couldAnswer(file, exercise))
-                    .anyMatch(
-                            exercise -> ExerciseSource.starter(exercise).strip().equals(text));
+                    .anyMatch(exercise -> StarterVersions.isUntouched(exercise, text));
             return !isStarter && !graded.contains(text) && !text.contains("org.junit.");
         } catch (IOException _) {
             return isUsable(file);
@@ -235,7 +236,7 @@ final class WorkingCopy {
     private boolean isUnanswered(Exercise exercise) {
         try {
             String text = TextFiles.normalized(Files.readString(folder.resolve(fileOf(exercise))));
-            return text.strip().equals(ExerciseSource.starter(exercise).strip());
+            return StarterVersions.isUntouched(exercise, text);
         } catch (IOException e) {
             return !answers.containsKey(exercise.id());
         }

@@ -1,0 +1,31 @@
+package workshop;
+
+import java.util.List;
+import workshop.exercise.Exercise;
+
+/** Recognises an untouched starter, even one that an earlier release put into the workspace with other comments. */
+public final class StarterVersions {
+    /** A passage of a starter, as it reads now and as a release had it. */
+    private record Rewording(String current, String earlier) {}
+
+    private static final List<Rewording> REWORDINGS = List.of(
+            new Rewording(
+                    "would be right on a single node that served one request at a time.",
+                    "would be right if this node were the store's only client. It is one of three."),
+            new Rewording(
+                    "has finished. It is also ordered by\n                // itself, so two transactions that write the"
+                            + " same two keys can each win one of them.",
+                    "has finished."));
+
+    private StarterVersions() {}
+
+    /** Whether {@code text} is the exercise's starter, apart from white space at its ends. */
+    public static boolean isUntouched(Exercise exercise, String text) {
+        String starter = ExerciseSource.starter(exercise).strip();
+        String stripped = text.strip();
+        return stripped.equals(starter)
+                || REWORDINGS.stream()
+                        .map(rewording -> starter.replace(rewording.current(), rewording.earlier()))
+                        .anyMatch(stripped::equals);
+    }
+}

@@ -1,0 +1,29 @@
+package workshop;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static workshop.Workspaces.COURSE;
+import static workshop.Workspaces.exercise;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StarterVersionsTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"4", "6c"})
+    void anEarlierReleasesStarterIsUntouchedUntilTheLearnerChangesEvenAComment(String id, @TempDir Path folder)
+            throws IOException {
+        Workspace workspace = Workspaces.withStarters(folder, id);
+        assertFalse(workspace.isEdited(exercise(id)));
+
+        String released = TextFiles.read(COURSE.resolve("tests/workshop/earlier/Stage" + id + ".template"));
+        Workspaces.write(workspace, id, released);
+        assertFalse(workspace.isEdited(exercise(id)));
+
+        Workspaces.write(workspace, id, released.replace("// TODO:", "// TODO: Try a lock?"));
+        assertTrue(workspace.isEdited(exercise(id)));
+    }
+}
