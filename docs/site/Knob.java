@@ -3,6 +3,7 @@ package site;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -19,16 +20,26 @@ import score.TunedNode;
  * :knob-options: --seed 1
  * :knob-design-star: HUB_INTERVAL in 3d.java
  * :knob-design-tree: period in variants/3d-tree4-nagle.java
+ * :knob-unlisted-mesh: period in variants/3e-mesh-batches.java
  * :measure-knob: ./jbang book --knob 3d
  * </pre>
  *
  * <p>The table, and on the site the slider, appear in the {@linkplain Parts part} {@code output of {measure-knob}}.
+ * They leave out an unlisted design, which only {@code book --knob} measures. Once a design is released, it keeps its
+ * name and its file, so make it unlisted instead of deleting it.
  *
  * @param values the positions of the slider, in milliseconds
  * @param options the options of {@code check} for every run
  * @param designs the nodes to compare; the slider starts at the first, with the value that its code has
+ * @param unlisted the designs that the table leaves out
  */
-public record Knob(String stage, String label, List<Integer> values, List<String> options, List<Design> designs) {
+public record Knob(
+        String stage,
+        String label,
+        List<Integer> values,
+        List<String> options,
+        List<Design> designs,
+        List<Design> unlisted) {
     /** @param member the constant or method that gives the duration, in {@code file} or one of its sources */
     public record Design(String name, String member, Path file) {
         /** @throws BrokenBook if the node does not define this design's duration */
@@ -36,8 +47,22 @@ public record Knob(String stage, String label, List<Integer> values, List<String
             return node.constant(member)
                     .filter(constant -> constant.type() == Constant.Type.DURATION)
                     .orElseThrow(() -> new BrokenBook(List.of(file + ":1: a knob needs " + member
-                            + " to be Duration.ofMillis(N): restore it, or change :knob-design-" + name + ":")));
+                            + " to be Duration.ofMillis(N): restore it, or change the chapter's design " + name)));
         }
+
+        /** Returns the member and its file, such as {@code HUB_INTERVAL in challenges/3d.java}. */
+        public String location() {
+            return member + " in " + file.toString().replace('\\', '/');
+        }
+    }
+
+    /** Returns the knobs of all pages. */
+    public static List<Knob> all(Path root) throws IOException {
+        var knobs = new ArrayList<Knob>();
+        for (Course.Entry page : Course.written(root)) {
+            of(root, page).ifPresent(knobs::add);
+        }
+        return knobs;
     }
 
     /**
@@ -53,11 +78,12 @@ public record Knob(String stage, String label, List<Integer> values, List<String
         }
         List<MatchResult> sliders = lines(text, ":knob: (.+):((?: \\d{1,5})+)");
         List<MatchResult> options = lines(text, ":knob-options: (.+)");
-        List<Design> designs = lines(text, ":knob-design-([\\w-]+): (\\w+) in (\\S+\\.java)").stream()
-                .map(line ->
-                        new Design(line.group(1), line.group(2), page.source().resolveSibling(line.group(3))))
-                .toList();
-        if (sliders.size() != 1 || options.size() != 1 || designs.isEmpty() || declaredLines != 2 + designs.size()) {
+        List<Design> designs = designs("design", text, page);
+        List<Design> unlisted = designs("unlisted", text, page);
+        if (sliders.size() != 1
+                || options.size() != 1
+                || designs.isEmpty()
+                || declaredLines != 2 + designs.size() + unlisted.size()) {
             throw new BrokenBook(List.of(page.source() + ":1: declare a knob with \":knob: LABEL: MS MS ...\","
                     + " \":knob-options: OPTIONS\" and at least one \":knob-design-NAME: MEMBER in FILE\""));
         }
@@ -66,7 +92,14 @@ public record Knob(String stage, String label, List<Integer> values, List<String
                 .map(Integer::valueOf)
                 .toList();
         List<String> words = List.of(options.getFirst().group(1).split(" +"));
-        return Optional.of(new Knob(page.name(), slider.group(1), values, words, designs));
+        return Optional.of(new Knob(page.name(), slider.group(1), values, words, designs, unlisted));
+    }
+
+    private static List<Design> designs(String kind, String text, Course.Entry page) {
+        return lines(text, ":knob-" + kind + "-([\\w-]+): (\\w+) in (\\S+\\.java)").stream()
+                .map(line ->
+                        new Design(line.group(1), line.group(2), page.source().resolveSibling(line.group(3))))
+                .toList();
     }
 
     private static List<MatchResult> lines(String text, String pattern) {
@@ -74,6 +107,11 @@ public record Knob(String stage, String label, List<Integer> values, List<String
                 .matcher(text)
                 .results()
                 .toList();
+    }
+
+    /** Returns the designs that {@code book --knob} accepts. */
+    public List<Design> allDesigns() {
+        return Stream.concat(designs.stream(), unlisted.stream()).toList();
     }
 
     /** Returns the table of the measured runs. */

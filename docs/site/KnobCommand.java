@@ -40,10 +40,7 @@ public final class KnobCommand {
     }
 
     private static Knob find(Path root, String chapter) throws IOException {
-        var knobs = new ArrayList<Knob>();
-        for (Course.Entry page : Course.written(root)) {
-            Knob.of(root, page).ifPresent(knobs::add);
-        }
+        List<Knob> knobs = Knob.all(root);
         List<String> chapters = knobs.stream().map(Knob::stage).toList();
         if (!chapters.contains(chapter)) {
             throw new Book.Refusal(chapter + " has no knob; choose one of " + String.join(", ", chapters));
@@ -66,12 +63,12 @@ public final class KnobCommand {
     }
 
     private Knob.Design design(String name) {
-        List<String> names = knob.designs().stream().map(Knob.Design::name).toList();
+        List<String> names = knob.allDesigns().stream().map(Knob.Design::name).toList();
         if (!names.contains(name)) {
             throw new Book.Refusal(
                     knob.stage() + " has no design " + name + "; choose one of " + String.join(", ", names));
         }
-        return knob.designs().get(names.indexOf(name));
+        return knob.allDesigns().get(names.indexOf(name));
     }
 
     private int millis(String value) {
@@ -85,6 +82,7 @@ public final class KnobCommand {
 
     private void repeat(Knob.Design design, int millis) throws IOException {
         KnobRun run = KnobRun.measure(root, checks, knob, design, millis);
+        out.println("measured: " + design.location() + ", set to " + millis + " ms");
         run.figures().forEach((heading, value) -> out.println(heading + ": " + value));
         out.println("verdict: " + run.verdict());
     }

@@ -22,6 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import score.TunedNode;
 import site.Book;
+import site.Knob;
 import testnode.TestNode;
 import tools.install.Install;
 import tools.jackson.databind.JavaType;
@@ -49,9 +50,10 @@ final class PublicNames {
 
     private PublicNames() {}
 
-    static ApiList all() throws ReflectiveOperationException {
+    static ApiList all() throws IOException, ReflectiveOperationException {
         var names = new PublicNames();
         names.addCommandLines();
+        names.addKnobs();
         names.addExitCodes();
         names.addAnomalies();
         for (Map.Entry<String, String> document : DOCUMENTS.entrySet()) {
@@ -76,6 +78,15 @@ final class PublicNames {
             CommandSpec spec = command.getCommandSpec();
             for (OptionSpec option : spec.options()) {
                 list.add("options of " + spec.name(), List.of(option.names()));
+            }
+        }
+    }
+
+    /** A design's name must keep meaning the same file. */
+    private void addKnobs() throws IOException {
+        for (Knob knob : Knob.all(Path.of(""))) {
+            for (Knob.Design design : knob.allDesigns()) {
+                list.add("designs of book --knob " + knob.stage(), List.of(design.name() + ": " + design.location()));
             }
         }
     }

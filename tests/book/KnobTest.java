@@ -3,6 +3,7 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,13 +24,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import score.TunedNode;
 import site.Book;
 import site.BrokenBook;
-import site.Course;
 import site.Knob;
 import site.KnobCommand;
 import site.Leadership;
 import site.RecordedRun;
 import site.RecordedRun.Fault;
 import site.RecordedRun.Message;
+import testing.FullRun;
 import testing.Matrix;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -38,11 +39,7 @@ class KnobTest {
     private static final Path ROOT = Path.of("").toAbsolutePath();
 
     static List<Named<Knob>> knobs() throws IOException {
-        var knobs = new ArrayList<Named<Knob>>();
-        for (Course.Entry page : Course.written(ROOT)) {
-            Knob.of(ROOT, page).ifPresent(knob -> knobs.add(Named.of(knob.stage(), knob)));
-        }
-        return knobs;
+        return Knob.all(ROOT).stream().map(knob -> Named.of(knob.stage(), knob)).toList();
     }
 
     /** Returns the cells of the table without their markup, headings first. */
@@ -92,6 +89,8 @@ class KnobTest {
         for (int design = 1; design <= knob.designs().size(); design++) {
             List<String> row = rows.get(design * knob.values().size());
             var expected = new ArrayList<String>();
+            expected.add("measured: %s, set to %s ms"
+                    .formatted(knob.designs().get(design - 1).location(), row.get(1)));
             for (int column = 2; column < row.size(); column++) {
                 if (!row.get(column).isEmpty()) {
                     expected.add(rows.getFirst().get(column) + ": " + row.get(column));
@@ -103,11 +102,32 @@ class KnobTest {
         }
     }
 
+    @Tag("long")
+    @Test
+    void theCommandMeasuresAnUnlistedDesignAndNamesItsFile() throws IOException {
+        var out = new StringWriter();
+        new KnobCommand(ROOT, MeasuredTest.IN_THIS_JVM, new PrintWriter(out), "3e").run(List.of("tree", "400"));
+        assertContains(
+                out.toString(),
+                "measured: HUB_INTERVAL in challenges/variants/3e-tree-batches.java, set to 400 ms",
+                "verdict: fail (too slow)");
+    }
+
+    @FullRun
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("knobs")
+    void everyDesignHasItsDuration(Knob knob) throws IOException {
+        for (Knob.Design design : knob.allDesigns()) {
+            assertTrue(design.duration(new TunedNode(design.file())).value().signum() > 0, design::location);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         1                   | 1 has no knob; choose one of 3d,
         3d star             | name a design and a value
         3d ring 100         | 3d has no design ring; choose one of star,
+        3e ring 100         | 3e has no design ring; choose one of star, solution, tree, mesh
         3d star 0           | the batch interval is 0; give a whole number
         3d star 1s          | the batch interval is 1s;
         3d star 99999999999 | the batch interval is 99999999999;
