@@ -14,6 +14,7 @@ for /f "tokens=1* delims==" %%n in ('powershell -NoProfile -ExecutionPolicy Bypa
 if not defined READY exit /b 69
 if "%READY%" == "listed" exit /b 0
 if "%READY%" == "archive" goto archive
+if "%READY%" == "help" goto help
 
 rem An alias of this repository means the same in every folder.
 if defined ALIAS set PREFIX=run "-R=-Dbench.root=%~dp0." --catalog "%~dp0jbang-catalog.json"
@@ -38,6 +39,10 @@ rem JBang exits with 255 to have a command line run in its place.
 for /f "usebackq delims=" %%l in ("%OUTPUT%") do set "OUTPUT_LINE=%%l"
 del "%OUTPUT%"
 %OUTPUT_LINE%
+exit /b %ERRORLEVEL%
+
+:help
+call "%~f0" %2 --help
 exit /b %ERRORLEVEL%
 
 :archive

@@ -152,8 +152,9 @@ function Confirm-Java {
 trap { Fail "$_" }
 
 $aliases = (Get-Content "$PSScriptRoot\..\jbang-catalog.json" -Raw | ConvertFrom-Json).aliases.PSObject.Properties
+if ("$env:ASKED" -cmatch '^help (?!help )[a-z][a-z-]* ') { 'READY=help'; exit }
 # JBang's own `catalog list` names other catalogs only.
-if ("$env:ASKED".Trim() -in '', 'catalog list', '-h', '--help', '--all') {
+if ($env:FIRST -ceq 'help' -or "$env:ASKED".Trim() -in '', 'catalog list', '-h', '--help', '--all') {
     $aliases | ForEach-Object { 'LINE={0,-12} {1}' -f $_.Name, $_.Value.description }
     if ("$env:ASKED" -like '-*') { "LINE=jbang check --help explains a verb. Any other command line is JBang's own." }
     'READY=listed'

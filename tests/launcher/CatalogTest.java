@@ -101,6 +101,19 @@ class CatalogTest {
     }
 
     @Test
+    void helpIsTheListOrAVerbsOwnHelpAndStartsNoNode() throws Exception {
+        var clone = new Clone(folder).fetched();
+        String list = clone.jbang("--help").out();
+
+        assertEquals(list, clone.jbang("help").out());
+        for (String noVerb : List.of("help", "5c", "challenges/5c.java")) {
+            assertEquals(list, clone.jbang("help", noVerb).out());
+        }
+        String started = clone.jbang("help", "check").out();
+        assertTrue(started.endsWith("<check>\n<--help>\n"), started);
+    }
+
+    @Test
     void allListsEveryVerbUnderItsOneHeading() throws Exception {
         List<String> sections = List.of(new Clone(folder).jbang("--all").out().split("\n\n"));
         Map<String, JsonNode> verbs = aliases();
