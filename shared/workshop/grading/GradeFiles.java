@@ -7,23 +7,25 @@ import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import workshop.PlatformName.Platform;
 import workshop.TextFiles;
 import workshop.exercise.Catalog;
 
 /**
- * Saves a grading: the sheet, the feedback and the platforms' uploads. An earlier sheet and its feedback stay until the
- * last learner has been graded. Each file is replaced atomically, and Ctrl-C waits for a save that has begun.
+ * Saves a grading: the sheet, the feedback and the platforms' uploads. If any of these exists, the new ones are first
+ * written in full as {@code grades-unfinished-N}, so that a full disk costs nothing. Only then do the earlier ones become
+ * {@code grades-earlier-N}. Ctrl-C waits for a save that has begun.
  */
 public final class GradeFiles implements AutoCloseable {
-    private final Path sheet;
-    private final Path sheetSoFar;
+    private final GradePaths target;
+    private final GradePaths draft;
     private final Catalog catalog;
     private final Consumer<String> log;
     private final Set<Grade> withSavedFeedback = new HashSet<>();
@@ -31,26 +33,24 @@ public final class GradeFiles implements AutoCloseable {
     private boolean isClosed;
 
     public GradeFiles(Path sheet, Catalog catalog, Consumer<String> log) {
-        this.sheet = sheet;
+        this.target = new GradePaths(sheet);
+        this.draft = target.isFree() ? target : target.firstFree("unfinished");
         this.catalog = catalog;
         this.log = log;
-        this.sheetSoFar = firstFree("-unfinished-");
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     }
 
     public Path feedbackFolder() {
-        return beside("-feedback");
+        return target.feedback();
     }
 
     public synchronized void saveSoFar(List<Grade> grades) {
         if (isClosed) {
             return;
         }
-        TextFiles.update(sheetSoFar, GradeSheet.of(grades, catalog.ids()).getBytes(UTF_8));
+        saveSheet(GradeSheet.of(grades, catalog.ids()).getBytes(UTF_8), draft);
         isUnfinished = true;
-        if (sheetSoFar.equals(sheet)) {
-            grades.forEach(this::saveFeedback);
-        }
+        grades.forEach(this::saveFeedback);
     }
 
     /** @param sheetWriter replaces the sheet, which may be a pipe or a link */
@@ -58,69 +58,99 @@ public final class GradeFiles implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        boolean hasEarlierSheet = !sheetSoFar.equals(sheet) && sheet.toFile().length() > 0;
-        if (hasEarlierSheet && grades.stream().noneMatch(grade -> grade.report().canBeGraded())) {
-            log.accept("No submission could be graded, so " + sheet + " is unchanged. See " + sheetSoFar + ".");
+        saveSoFar(grades);
+        if (hasEarlierSheet()
+                && grades.stream().noneMatch(grade -> grade.report().canBeGraded())) {
+            log.accept("No submission could be graded, so %s is unchanged. See %s."
+                    .formatted(target.sheet(), draft.sheet()));
             isUnfinished = false;
             return;
         }
-        if (hasEarlierSheet) {
-            keepEarlierSheetIfLongerThan(grades.size());
+        String title = catalog.assignment().map(GradePaths::stem).orElse("Gossip Glomers");
+        List<Upload> uploads = Stream.of(Platform.values())
+                .map(platform -> new Upload(platform, grades, log))
+                .toList();
+        uploads.forEach(upload -> upload.save(title, draft));
+        if (draft.equals(target)) {
+            isUnfinished = false;
+        } else {
+            keepEarlierGrading();
+            sheetWriter.accept(GradeSheet.of(grades, catalog.ids()));
+            isUnfinished = false;
+            moveCompanions(draft, target);
+            draft.sheet().toFile().delete();
         }
-        grades.forEach(this::saveFeedback);
-        log.accept("Each learner's feedback is in " + feedbackFolder());
-        String title = catalog.assignment().map(GradeFiles::stem).orElse("Gossip Glomers");
-        new Upload(Platform.MOODLE, grades, log).save(title, beside("-for-moodle.csv"), beside("-for-moodle.zip"));
-        new Upload(Platform.CANVAS, grades, log).save(title, beside("-for-canvas.csv"), beside("-for-canvas.zip"));
-        sheetWriter.accept(GradeSheet.of(grades, catalog.ids()));
-        isUnfinished = false;
-        if (!sheetSoFar.equals(sheet)) {
-            sheetSoFar.toFile().delete();
-        }
+        log.accept("Each learner's feedback is in " + target.feedback());
+        uploads.forEach(upload -> upload.printInstructions(target));
     }
 
-    /** Grading one late submission must not cost the marks of the class. A spreadsheet may have changed the encoding. */
-    private void keepEarlierSheetIfLongerThan(int rows) {
-        try {
-            int earlierRows = Files.readAllLines(sheet, ISO_8859_1).size() - 1;
-            if (earlierRows > rows) {
-                Path kept = Files.copy(sheet, firstFree("-earlier-"));
-                log.accept("The earlier sheet had more learners, so it is kept as " + kept);
+    private boolean hasEarlierSheet() {
+        return !draft.equals(target) && target.sheet().toFile().length() > 0;
+    }
+
+    /** The sheet is copied and not moved, so that it keeps its permissions, and a link stays a link. */
+    private void keepEarlierGrading() {
+        GradePaths earlier = target.firstFree("earlier");
+        if (hasEarlierSheet()) {
+            try {
+                Files.copy(target.sheet(), earlier.sheet(), StandardCopyOption.COPY_ATTRIBUTES);
+                saveSheet(Files.readAllBytes(earlier.sheet()), earlier);
+            } catch (IOException e) {
+                throw new UserError(
+                        "cannot keep a copy of " + target.sheet() + ": " + UserError.reason(e), ExitCodes.IO_ERROR);
             }
-        } catch (IOException e) {
-            throw new UserError("cannot keep a copy of " + sheet + ": " + UserError.reason(e), ExitCodes.IO_ERROR);
+        }
+        moveCompanions(target, earlier);
+        List<String> kept = Stream.concat(Stream.of(earlier.sheet()), earlier.companions().stream())
+                .filter(GradePaths::exists)
+                .map(Path::toString)
+                .toList();
+        if (!kept.isEmpty()) {
+            log.accept("The earlier grading is kept as " + String.join(", ", kept));
         }
     }
 
-    /** Returns the sheet's own path if nothing is there, and otherwise a numbered one beside it. */
-    private Path firstFree(String label) {
-        Path free = sheet;
-        for (int number = 1; Files.exists(free, LinkOption.NOFOLLOW_LINKS); number++) {
-            free = beside(label + number + ".csv");
+    private static void moveCompanions(GradePaths from, GradePaths to) {
+        for (int index = 0; index < from.companions().size(); index++) {
+            Path file = from.companions().get(index);
+            Path renamed = to.companions().get(index);
+            try {
+                if (GradePaths.exists(file)) {
+                    Files.move(file, renamed);
+                }
+            } catch (IOException e) {
+                throw new UserError(
+                        "cannot rename %s to %s: %s. Nothing is lost. Correct that, and grade again."
+                                .formatted(file, renamed, UserError.reason(e)),
+                        ExitCodes.IO_ERROR);
+            }
         }
-        return free;
+    }
+
+    /** Points the replay commands at the sheet's own feedback. Other bytes stay: a spreadsheet may have re-encoded them. */
+    private void saveSheet(byte[] content, GradePaths paths) {
+        String bytes = new String(content, ISO_8859_1).replace(feedbackNameBytes(target), feedbackNameBytes(paths));
+        TextFiles.update(paths.sheet(), bytes.getBytes(ISO_8859_1));
+    }
+
+    private static String feedbackNameBytes(GradePaths paths) {
+        return new String(paths.feedback().getFileName().toString().getBytes(UTF_8), ISO_8859_1);
     }
 
     private void saveFeedback(Grade grade) {
         if (!withSavedFeedback.contains(grade)) {
-            grade.files().forEach((file, text) -> TextFiles.update(file, text.getBytes(UTF_8)));
+            grade.files()
+                    .forEach((file, text) -> TextFiles.update(
+                            draft.feedback().resolve(target.feedback().relativize(file)), text.getBytes(UTF_8)));
             withSavedFeedback.add(grade);
         }
-    }
-
-    private Path beside(String suffix) {
-        return sheet.resolveSibling(stem(sheet) + suffix);
-    }
-
-    private static String stem(Path file) {
-        return String.valueOf(file.getFileName()).replaceFirst("\\.\\w+$", "");
     }
 
     @Override
     public synchronized void close() {
         if (isUnfinished && !isClosed) {
-            log.accept("The grading did not finish. The marks so far are in " + sheetSoFar + ".");
-            log.accept((sheetSoFar.equals(sheet) ? "" : sheet + " is unchanged. ") + "Run the command again.");
+            log.accept("The grading did not finish. The marks so far are in " + draft.sheet() + ".");
+            log.accept((hasEarlierSheet() ? target.sheet() + " is unchanged. " : "") + "Run the command again.");
         }
         isClosed = true;
     }

@@ -274,9 +274,10 @@ public final class Grading {
         }
 
         private Grade graded(WorkspaceReport ofCopy, WorkingCopy copy) {
-            var notes = new ArrayList<>(copy.notes());
             List<Row> rows =
                     ofCopy.exercises().stream().map(row -> row(row, copy)).toList();
+            boolean hasFullPoints = rows.stream().allMatch(row -> row.status() == Status.PASSED);
+            var notes = new ArrayList<>(hasFullPoints ? copy.notesAtFullPoints() : copy.notes());
             if (rows.stream().noneMatch(row -> row.status() == Status.PASSED || row.status() == Status.FAILED)) {
                 notes.add("No exercise's file differs from its starter.");
             }

@@ -7,7 +7,6 @@ import static workshop.grading.GradeSheet.text;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -38,7 +37,7 @@ final class Upload {
     }
 
     /** A learner without a mark gets no row, because Canvas takes an empty cell for a change. */
-    void save(String title, Path marksFile, Path feedbackFile) {
+    void save(String title, GradePaths paths) {
         if (grades.isEmpty()) {
             return;
         }
@@ -59,9 +58,16 @@ final class Upload {
                 marks.append(line(row(grade)));
             }
         }
-        TextFiles.update(marksFile, marks.toString().getBytes(UTF_8));
-        TextFiles.update(feedbackFile, zip(feedback));
-        log.accept("Upload the marks in " + marksFile + ", and then the feedback in " + feedbackFile);
+        TextFiles.update(paths.upload(platform, ".csv"), marks.toString().getBytes(UTF_8));
+        TextFiles.update(paths.upload(platform, ".zip"), zip(feedback));
+    }
+
+    void printInstructions(GradePaths paths) {
+        if (grades.isEmpty()) {
+            return;
+        }
+        log.accept("Upload the marks in %s, and then the feedback in %s"
+                .formatted(paths.upload(platform, ".csv"), paths.upload(platform, ".zip")));
         if (platform == Platform.MOODLE) {
             log.accept("If groups handed in, upload only the feedback: Moodle would take a group's number for a"
                     + " learner's.");

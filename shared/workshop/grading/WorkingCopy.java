@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.source.NodeFiles;
 import bench.source.NodeSource;
+import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import workshop.ExerciseSource;
 import workshop.StarterVersions;
 import workshop.TextFiles;
@@ -46,6 +48,7 @@ final class WorkingCopy {
     private final Map<String, Entry> answers = new HashMap<>();
     private final Set<Entry> recognised = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
+    private final Optional<String> ungradedNote;
     private final boolean mayHaveLostAllWork;
 
     /** @param given the course's given code, which is supplied where the learner left it out */
@@ -79,7 +82,7 @@ final class WorkingCopy {
                     + fileOf(catalog.exercises().getFirst()).getFileName() + ". "
                     + (files.isEmpty() ? "The submission is empty." : "The submission has " + found + "."));
         }
-        noteUngraded(catalog);
+        ungradedNote = describeUngraded(catalog);
     }
 
     static String refusal(String reason) {
@@ -113,6 +116,11 @@ final class WorkingCopy {
 
     /** Returns sentences about the choice of files. They name no path outside the submission. */
     List<String> notes() {
+        return Stream.concat(notes.stream(), ungradedNote.stream()).toList();
+    }
+
+    /** Leaves out the files that were not graded, because they cannot have cost any points. */
+    List<String> notesAtFullPoints() {
         return List.copyOf(notes);
     }
 
@@ -204,20 +212,52 @@ final class WorkingCopy {
         return file.onDisk().map(Files::isRegularFile).orElse(true);
     }
 
-    /** Names every edited Java file that is neither an answer nor a part of one. */
-    private void noteUngraded(Catalog catalog) {
+    /** Names every edited Java file that is neither an answer nor a part of one, in this assignment or another. */
+    private Optional<String> describeUngraded(Catalog catalog) {
         Set<String> graded = catalog.exercises().stream()
                 .flatMap(exercise -> sources(exercise).stream())
                 .map(source -> TextFiles.normalized(source.text()).strip())
                 .collect(Collectors.toSet());
+        Set<String> otherAssignments = files.stream()
+                .filter(file -> !recognised.contains(file) && isForAnotherAssignment(file, catalog))
+                .flatMap(file -> Stream.concat(Stream.of(file.name()), helperNames(file)))
+                .collect(Collectors.toSet());
         List<Entry> ungraded = files.stream()
+                .filter(file -> !otherAssignments.contains(file.name()))
                 .filter(file -> file.hasExtension(".java") || file.hasExtension(".java.txt"))
                 .filter(file -> !recognised.contains(file)
                         && !NO_ANSWERS.matcher(file.path()).find())
                 .filter(file -> isOtherWork(file, graded, catalog))
                 .toList();
-        if (!ungraded.isEmpty()) {
-            notes.add("Not graded, because no assigned exercise has that name: " + names(ungraded) + ".");
+        return Optional.of("Not graded, because no assigned exercise has that name: " + names(ungraded) + ".")
+                .filter(_ -> !ungraded.isEmpty());
+    }
+
+    /**
+     * Recognises the course's exercises, and names such as {@code Stage4Cheap.java} for a stage that is not assigned. But
+     * if {@code 4-cheap} is assigned and has no answer, the learner may have solved it in {@code Stage4.java}.
+     */
+    private boolean isForAnotherAssignment(Entry file, Catalog catalog) {
+        for (Exercise other : catalog.all()) {
+            List<Exercise> ofStage = catalog.exercises().stream()
+                    .filter(exercise -> exercise.stage().id().equals(other.id()))
+                    .toList();
+            if (couldAnswer(file, other)) {
+                return ofStage.stream().noneMatch(exercise -> exercise.isAssigned() && isUnanswered(exercise));
+            }
+            boolean isStage = other.kind() == Exercise.Kind.STAGE;
+            if (isStage && ofStage.isEmpty() && file.name().matches("Stage" + other.id() + "[A-Z].*")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Stream<String> helperNames(Entry file) {
+        try {
+            return new ScriptHeader(text(file)).sources().stream().map(path -> path.replaceFirst(".*/", ""));
+        } catch (IOException _) {
+            return Stream.empty();
         }
     }
 

@@ -30,7 +30,7 @@ class DownloadPropertyTest {
     private static final List<String> JOINS = List.of("_", "_", "-", " ");
     private static final List<String> SLUGS = List.of("week1_2026_10_12", "ds_26_1_a", "hw-1");
     private static final List<String> FILES =
-            List.of("Stage1.java", "Stage4.java", "2_Stage1.java", "my_1_2_try.java", "20261012_Echo.java");
+            List.of("Stage1.java", "Echo.java", "2_Stage1.java", "my_1_2_try.java", "20261012_Echo.java");
 
     enum Layout {
         MOODLE_FOLDERS,

@@ -52,6 +52,7 @@ class MarksTest {
 
     private final Map<String, byte[]> download = new TreeMap<>();
     private final List<String> log = new CopyOnWriteArrayList<>();
+    private String assignment = ASSIGNMENT;
 
     @Test
     void anInterruptedFirstGradingHasARowForEveryLearner() throws IOException {
@@ -89,11 +90,17 @@ class MarksTest {
         handIn("ada_101_5001_Stage1.java", CODE);
         List<String> finished = grade(_ -> PASSED);
         handIn("bo_102_5002_Stage1.java", CODE);
-        Files.createFile(temp.resolve("grades-feedback/bo_102"));
+        Path upload = temp.resolve("grades-unfinished-1-for-canvas.zip");
 
-        assertThrows(UserError.class, () -> grade(_ -> PASSED));
+        assertThrows(
+                UserError.class,
+                () -> grade(_ -> {
+                    upload.resolve("obstacle").toFile().mkdirs();
+                    return PASSED;
+                }));
 
         assertEquals(finished, rows("grades.csv"));
+        assertEquals(1, rows("grades-for-canvas.csv").size());
         assertContains(rows("grades-unfinished-1.csv").getLast(), "bo_102\",3,4,");
     }
 
@@ -117,7 +124,26 @@ class MarksTest {
         assertEquals(1, grade(_ -> PASSED).size());
 
         assertEquals(ofClass, rows("grades-earlier-1.csv"));
-        assertContains(log.toString(), "grades-earlier-1.csv");
+        assertEquals(2, rows("grades-earlier-1-for-canvas.csv").size());
+        assertEquals(2, unpacked("grades-earlier-1-for-canvas.zip").size());
+        assertEquals(1, rows("grades-for-canvas.csv").size());
+        assertContains(log.toString(), "grades-earlier-1.csv", "grades-earlier-1-for-canvas.zip");
+    }
+
+    @Test
+    void nextWeekKeepsThisWeeksMarksAndTheFilesThatTheirReplaysName() throws IOException {
+        handIn("ada_101_5001_Stage1.java", CODE);
+        grade(_ -> new Judgement.NotRunnable("does not compile"));
+        handIn("ada_101_5001_Stage1.java", "class NextWeek {}");
+        assignment = ASSIGNMENT.replace("\"2\"", "\"3a\"");
+
+        assertContains(grade(_ -> PASSED).getFirst(), ",3,4,");
+
+        Path replayed = temp.resolve("grades-earlier-1-feedback/ada_101/src/Stage1.java");
+        assertContains(
+                Files.readString(temp.resolve("grades-earlier-1.csv")), "2 status", ",0,4,", replayed.toString());
+        assertEquals(CODE, Files.readString(replayed));
+        assertContains(Files.readString(temp.resolve("grades-earlier-1-feedback/ada_101/feedback.html")), "0 of 4");
     }
 
     @Test
@@ -199,13 +225,32 @@ class MarksTest {
     }
 
     @Test
-    void namesWorkForAnotherExerciseButNoHelperOrStarter() throws IOException {
+    void namesAMisnamedFileButNoHelperStarterOrWorkOfAnotherWeek() throws IOException {
         handIn("src/Stage1.java", "//SOURCES Helper.java\n" + CODE);
         handIn("src/Helper.java", "class Helper {}");
         handIn("src/Stage3a.java", ExerciseSource.starter(COURSE.find("3a").orElseThrow()));
+        handIn("src/Stage4.java", "//SOURCES Counter.java\nclass Stage4 {}");
+        handIn("src/Counter.java", "class Counter {}");
+        handIn("src/Stage5cDurable.java", "class Stage5cDurable {}");
+        handIn("src/Ids.java", "class Ids {}");
+        handIn("src/Stage2Final.java", "class Stage2Final {}");
+
+        assertContains(grade(_ -> PASSED).getFirst(), ",3,4,\"Not graded", ": src/Ids.java, src/Stage2Final.java.\"");
+
+        handIn("src/Stage2.java", "class Stage2 {}");
+        assertContains(grade(_ -> PASSED).getFirst(), ",4,4,\"\",");
+    }
+
+    @Test
+    void namesTheStagesOwnFileOnlyIfTheAssignedExerciseHasNoAnswer() throws IOException {
+        assignment += "[[exercise]]\nid = \"4-cheap\"\ntask = \"Be cheap.\"";
+        handIn("src/Stage1.java", CODE);
         handIn("src/Stage4.java", "class Stage4 {}");
 
-        assertContains(grade(_ -> PASSED).getFirst(), ",3,4,\"Not graded", ": src/Stage4.java.\"");
+        assertContains(grade(_ -> PASSED).getFirst(), ",3,5,\"Not graded", ": src/Stage4.java.\"");
+
+        handIn("src/Stage4Cheap.java", "class Stage4Cheap {}");
+        assertContains(grade(_ -> PASSED).getFirst(), ",4,5,\"\",");
     }
 
     @Test
@@ -254,7 +299,7 @@ class MarksTest {
     }
 
     private List<String> grade(Function<Submission, Judgement> verdicts) throws IOException {
-        Catalog catalog = COURSE.withAssignment(Files.writeString(temp.resolve("week1.toml"), ASSIGNMENT));
+        Catalog catalog = COURSE.withAssignment(Files.writeString(temp.resolve("week1.toml"), assignment));
         Path zip = Files.write(temp.resolve("download.zip"), Upload.zip(download));
         Path sheet = temp.resolve("grades.csv");
         var worker = new LearnerGrader.Worker(
