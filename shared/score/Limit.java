@@ -53,15 +53,8 @@ public record Limit(Figure figure, double value) implements RunLimit {
         return Samples.of(List.of(outcome)).values(figure).stream()
                 .filter(measured -> figure.isMoreBetter() ? measured < value : measured > value)
                 .map(measured -> figure.label() + " was " + shown(measured) + "; must be " + bound())
-                .map(this::missed)
+                .map(text -> new Symptom.Late().fails(Obstacles.MISSED_LIMIT, text))
                 .findFirst();
-    }
-
-    private Anomaly missed(String text) {
-        return switch (figure) {
-            case SERVERS, ALL, BYTES, BUSIEST -> Anomaly.fails(Obstacles.MISSED_LIMIT, 1, text);
-            default -> new Symptom.Late().fails(Obstacles.MISSED_LIMIT, text);
-        };
     }
 
     /** Rounds away from the limit, so that a near miss does not look like a pass. */

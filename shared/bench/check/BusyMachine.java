@@ -5,51 +5,89 @@ import static java.util.stream.Collectors.joining;
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.checker.AnomalyTrait;
+import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
 import bench.run.Ruling;
 import bench.run.Symptom;
 import bench.run.Verdict;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
- * The rule for a run on a busy machine: if slowness can explain all that failed it, the run is undecided. {@link
- * Checks} repeats such a run alone, and a check that still has one cannot pass.
+ * The rule for a run in real time: if the machine's load can explain all that failed it, the run is undecided. {@link
+ * Checks} repeats such a run alone, and a check that still has one cannot pass. Load can delay a value, but cannot lose
+ * it. So the repeat gets a longer final wait, and what is missing after that fails.
  */
 final class BusyMachine {
     private BusyMachine() {}
 
-    /** An undecided run keeps its anomalies as warnings, but nodes that started slowly are not told to flush. */
+    /** The meter can miss a load, so a run that fails only by its timing says so even on an idle machine. */
     static Run judge(Run run) {
-        if (run.load().isEmpty() || !run.failed()) {
+        if (!run.failed()) {
             return run;
         }
-        List<Anomaly> found = run.outcome().anomalies();
-        if (found.stream().anyMatch(anomaly -> anomaly.severity() == Severity.FAILS && !slownessCanCause(anomaly))) {
-            return run;
+        if (run.load().isPresent()) {
+            return judgeUnder(run.load().get(), run);
         }
+        return failures(run.outcome()).allMatch(BusyMachine::isOfTiming)
+                ? run.with(noting(run.outcome(), "A busy machine can cause this."))
+                : run;
+    }
+
+    /** What the load can explain stays as a warning, but nodes that started slowly are not told to flush. */
+    private static Run judgeUnder(Load load, Run run) {
         Outcome doubted = run.outcome()
-                .withOnly(found.stream()
+                .withOnly(run.outcome().anomalies().stream()
                         .filter(anomaly -> !anomaly.equals(ProcessNotes.NO_REPLY_TO_INIT))
-                        .map(anomaly -> Ruling.asWarning(anomaly, ""))
+                        .map(anomaly -> canCause(load, anomaly) ? Ruling.asWarning(anomaly, "") : anomaly)
                         .toList());
-        String reason = "the machine was busy, which may have caused what the judge saw (" + seenIn(doubted)
-                + "). Close other programs, or stop the nodes from spinning, and try again";
-        return run.with(doubted.with(run.load().get()).vacuous(reason));
+        if (doubted.verdict() != Verdict.FAIL) {
+            String reason = "the machine was busy, which may have caused what the judge saw (" + seenIn(doubted)
+                    + "). Close other programs, or stop the nodes from spinning, and try again";
+            return run.with(doubted.with(load.asWarning()).vacuous(reason));
+        }
+        if (load.isHeavy() && isMissingValue(doubted.gravest())) {
+            String note = "The machine's load does not explain this: the judge waited %.1f times as long as usual.";
+            return run.with(noting(doubted, String.format(Locale.ROOT, note, load.waitFactor())));
+        }
+        return run.with(doubted);
+    }
+
+    /** Adds a line to the anomaly that fails the run. */
+    private static Outcome noting(Outcome outcome, String line) {
+        Anomaly found = outcome.gravest();
+        var noted = new Anomaly(
+                found.type(),
+                found.count(),
+                found.text() + "\n" + line,
+                found.severity(),
+                found.evidence(),
+                found.missedByMaelstrom());
+        var anomalies = new ArrayList<>(outcome.anomalies());
+        anomalies.set(anomalies.indexOf(found), noted);
+        return outcome.withOnly(List.copyOf(anomalies));
     }
 
     /**
      * Whether a repeat takes the place of an undecided run. A race can leave work unfinished too, and load can hide a
-     * race, so only a pass on an idle machine clears that suspicion.
+     * race, so only a pass without a heavy load clears that suspicion.
      */
     static boolean isReplacedBy(Run undecided, Run repeat) {
         if (repeat.outcome().verdict() != Verdict.PASS) {
             return repeat.failed() || repeat.isUndecided();
         }
-        return repeat.load().isEmpty()
+        return !repeat.hadHeavyLoad()
                 || undecided.outcome().anomalies().stream()
                         .map(Anomaly::type)
                         .noneMatch(AnomalyTrait.UNFINISHED::appliesTo);
+    }
+
+    /** Whether a repeat of this undecided run can fail although the machine stays busy. */
+    static boolean missesValues(Run undecided) {
+        return undecided.outcome().anomalies().stream().anyMatch(BusyMachine::isMissingValue);
     }
 
     static String seenIn(Outcome outcome) {
@@ -60,11 +98,26 @@ final class BusyMachine {
                 .collect(joining(", "));
     }
 
-    private static boolean slownessCanCause(Anomaly anomaly) {
-        return isLate(anomaly) || AnomalyTrait.UNFINISHED.appliesTo(anomaly.type());
+    private static Stream<Anomaly> failures(Outcome outcome) {
+        return outcome.anomalies().stream().filter(anomaly -> anomaly.severity() == Severity.FAILS);
     }
 
-    static boolean isLate(Anomaly anomaly) {
-        return AnomalyTrait.LATE.appliesTo(anomaly.type()) || anomaly.evidence().value() instanceof Symptom.Late;
+    private static boolean canCause(Load load, Anomaly anomaly) {
+        return isMissingValue(anomaly) ? load.isHeavy() && !load.wasMadeUpFor() : isOfTiming(anomaly);
+    }
+
+    /** The other unfinished work has deadlines during the run, which a longer final wait does not move. */
+    private static boolean isMissingValue(Anomaly anomaly) {
+        return AnomalyTrait.UNFINISHED.appliesTo(anomaly.type())
+                && !AnomalyTrait.STALL.appliesTo(anomaly.type())
+                && !AnomalyTrait.NEEDS_FULL_RUN.appliesTo(anomaly.type());
+    }
+
+    /** Late acknowledgements cause resends, so the number of messages depends on timing too. */
+    private static boolean isOfTiming(Anomaly anomaly) {
+        return AnomalyTrait.LATE.appliesTo(anomaly.type())
+                || (AnomalyTrait.UNFINISHED.appliesTo(anomaly.type()) && !isMissingValue(anomaly))
+                || anomaly.type().equals(Limits.TOO_MANY_MESSAGES)
+                || anomaly.evidence().value() instanceof Symptom.Late;
     }
 }

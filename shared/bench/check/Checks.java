@@ -31,6 +31,9 @@ import java.util.stream.Stream;
  * }
  */
 public final class Checks {
+    /** A repeat can miss a race, so a second run that had missing values gets one too. Each can take minutes. */
+    private static final int MAX_FUTILE_REPEATS = 2;
+
     private final Plan plan;
     private final CheckRequest request;
     private final Monitor monitor;
@@ -38,6 +41,7 @@ public final class Checks {
     private final Queue<Undecided> toRepeat = new ConcurrentLinkedQueue<>();
     private final List<String> remarks = new ArrayList<>();
     private volatile Optional<Run> stillUndecided = Optional.empty();
+    private int futileRepeats;
 
     private record Undecided(Run run, Batch batch, boolean reportsSource) {}
 
@@ -106,16 +110,22 @@ public final class Checks {
         return monitor.isStopped() || cannotStart || runsSoFar().anyMatch(Run::failed);
     }
 
-    /** Repeats the runs that load has left undecided, one at a time, until one shows that the check cannot pass. */
+    /**
+     * Repeats the runs that load has left undecided, one at a time. Once a repeat has shown that the check cannot pass,
+     * only those with missing values are worth it, because they can still fail.
+     */
     private void repeatUndecided(Turn turn) {
         if (toRepeat.isEmpty() || isOver()) {
             return;
         }
         turn.awaitIdleMachine();
-        while (!toRepeat.isEmpty() && stillUndecided.isEmpty() && !isOver()) {
+        while (!toRepeat.isEmpty() && futileRepeats < MAX_FUTILE_REPEATS && !isOver()) {
             Undecided next = toRepeat.remove();
             Run first = next.run();
-            var maker = new SeedRun(request, next.batch(), Turn.ALONE, next.reportsSource());
+            if (stillUndecided.isPresent() && !BusyMachine.missesValues(first)) {
+                continue;
+            }
+            var maker = new SeedRun(request, next.batch(), Turn.ALONE, next.reportsSource(), true);
             Run kept = stopIfEmpty(maker.run(first.seed()))
                     .filter(repeat -> BusyMachine.isReplacedBy(first, repeat))
                     .orElse(first);
@@ -123,8 +133,10 @@ public final class Checks {
                     next.batch().series(),
                     (_, runs) ->
                             runs.stream().map(run -> run == first ? kept : run).toList());
-            stillUndecided = Optional.of(kept).filter(Run::wasCrowdedOut);
-            if (stillUndecided.isEmpty() && !kept.failed()) {
+            if (kept.wasCrowdedOut()) {
+                stillUndecided = Optional.of(kept);
+                futileRepeats += BusyMachine.missesValues(first) ? 1 : 0;
+            } else if (!kept.failed()) {
                 remarks.add("seed " + first.seed() + " failed while the machine was busy ("
                         + BusyMachine.seenIn(first.outcome()) + "), but not when it was repeated alone");
             }
@@ -151,7 +163,7 @@ public final class Checks {
     }
 
     private List<Run> runBatch(Batch batch, Turn turn, Runnable afterEachRun) {
-        var maker = new SeedRun(request, batch, turn, runsSoFar().noneMatch(Run::isMain));
+        var maker = new SeedRun(request, batch, turn, runsSoFar().noneMatch(Run::isMain), false);
         var lowestFailingSeed = new AtomicLong(Long.MAX_VALUE);
         List<Optional<Run>> made = Seeds.eachWithRoom(
                 batch.seeds(),

@@ -1,30 +1,26 @@
 package bench.check;
 
-import bench.checker.Anomaly;
-import bench.run.Outcome;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.Locale;
-import java.util.Optional;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * Measures how busy the machine is during a run. One thread of the judge computes briefly at intervals, and compares
- * the wall time with its own CPU time. That needs no view of other processes, so it also works in a container.
+ * the wall time with its own CPU time. In between it takes short pauses, and one that ends late shows a stall. That
+ * needs no view of other processes, so it also works in a container.
  */
 final class LoadMeter implements AutoCloseable {
     /** Longer than a time slice, because schedulers favour a thread that has just woken up. */
     private static final long WORK_NANOS = 20_000_000;
 
-    private static final long PAUSE_NANOS = 500_000_000;
+    private static final long PAUSE_NANOS = 25_000_000;
+    private static final int PAUSES_PER_WORK = 20;
 
     /** A coarse timer or a garbage collection can cause this much delay on an idle machine. */
     private static final long NOISE_NANOS = 50_000_000;
-
-    /** On two cores, a run by itself gives up to 1.3, and one busy loop per core about 2. */
-    private static final double BUSY_SLOWDOWN = 1.5;
 
     private static final Set<LoadMeter> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -34,7 +30,11 @@ final class LoadMeter implements AutoCloseable {
 
     private long wallNanos;
     private long cpuNanos;
+    private long pausedNanos;
+    private long stalledNanos;
+    private long longestStallNanos;
     private boolean areNodesUp;
+    private boolean hasLengthenedWait;
 
     static LoadMeter start() {
         var meter = new LoadMeter();
@@ -45,23 +45,35 @@ final class LoadMeter implements AutoCloseable {
     private static void sampleForever() {
         ThreadMXBean clock = ManagementFactory.getThreadMXBean();
         while (clock.isThreadCpuTimeEnabled()) {
-            long latestStart = System.nanoTime() + PAUSE_NANOS + NOISE_NANOS;
-            LockSupport.parkNanos(PAUSE_NANOS);
-            long wallStart = Math.min(System.nanoTime(), latestStart); // A stall during the pause counts too.
+            for (int i = 0; i < PAUSES_PER_WORK; i++) {
+                long start = System.nanoTime();
+                LockSupport.parkNanos(PAUSE_NANOS);
+                OPEN.forEach(meter -> meter.addPause(System.nanoTime() - start, PAUSE_NANOS));
+            }
+            long wallStart = System.nanoTime();
             long cpuStart = clock.getCurrentThreadCpuTime();
             long used = 0;
             while (used < WORK_NANOS && !OPEN.isEmpty()) {
                 used = clock.getCurrentThreadCpuTime() - cpuStart;
             }
             for (LoadMeter meter : OPEN) {
-                meter.add(System.nanoTime() - wallStart, used);
+                meter.addWork(System.nanoTime() - wallStart, used);
             }
         }
     }
 
-    synchronized void add(long wall, long cpu) {
+    synchronized void addWork(long wall, long cpu) {
         wallNanos += wall;
         cpuNanos += cpu;
+        longestStallNanos = Math.max(longestStallNanos, wall - cpu);
+    }
+
+    synchronized void addPause(long actual, long planned) {
+        pausedNanos += planned;
+        if (actual - planned > NOISE_NANOS) {
+            stalledNanos += actual - planned;
+            longestStallNanos = Math.max(longestStallNanos, actual - planned);
+        }
     }
 
     /** Starting the nodes makes any machine busy, so that load counts only if they never come up. */
@@ -70,17 +82,23 @@ final class LoadMeter implements AutoCloseable {
             areNodesUp = true;
             wallNanos = 0;
             cpuNanos = 0;
+            pausedNanos = 0;
+            stalledNanos = 0;
+            longestStallNanos = 0;
         }
     }
 
-    /** Returns a warning if the machine has been busy. */
-    synchronized Optional<Anomaly> warning() {
-        if (cpuNanos == 0 || wallNanos < BUSY_SLOWDOWN * cpuNanos + NOISE_NANOS) {
-            return Optional.empty();
-        }
-        String text = String.format(
-                Locale.ROOT, "the judge's own work took %.1f times its CPU time", (double) wallNanos / cpuNanos);
-        return Optional.of(Anomaly.warns(Outcome.BUSY_MACHINE, 1, text));
+    /** Returns the load so far. Other processes slow down the work, and a throttled container stalls the pauses too. */
+    synchronized Load load() {
+        double ofWork = cpuNanos == 0 ? 1 : (double) (wallNanos - NOISE_NANOS) / cpuNanos;
+        double ofPauses = pausedNanos == 0 ? 1 : 1 + (double) stalledNanos / pausedNanos;
+        return new Load(Math.max(ofWork, ofPauses), Duration.ofNanos(longestStallNanos), hasLengthenedWait);
+    }
+
+    /** Returns the factor for the run's final wait. The run must apply it, because {@link #load} then says so. */
+    synchronized double lengthenWait() {
+        hasLengthenedWait = true;
+        return load().waitFactor();
     }
 
     @Override

@@ -60,10 +60,9 @@ public final class Omission {
     static Optional<String> byLoad(CheckRequest request, Stream<Run> runs) {
         List<Run> small = runs.filter(run -> run.phase() == Phase.SMALL_RUNS && !request.isSimulated())
                 .toList();
-        boolean wereMostBusy =
-                2 * small.stream().filter(run -> run.load().isPresent()).count() > small.size();
+        boolean wereMostBusy = 2 * small.stream().filter(Run::hadHeavyLoad).count() > small.size();
         long hindered = small.stream()
-                .filter(run -> (wereMostBusy && run.load().isPresent())
+                .filter(run -> (wereMostBusy && run.hadHeavyLoad())
                         || run.outcome().stats().invocations() == 0)
                 .count();
         String text =

@@ -10,6 +10,7 @@ import bench.store.NodeLogs;
 import bench.store.ResultsFolder;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import node.Message;
@@ -56,30 +57,43 @@ public record ProcessRunner(
 
     @Override
     public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
+        return measure(trial, seed, inspectsNode, whenUp, false);
+    }
+
+    @Override
+    public Optional<Outcome> repeat(Trial trial, long seed, boolean inspectsNode) {
+        return measure(trial, seed, inspectsNode, () -> {}, true);
+    }
+
+    private Optional<Outcome> measure(Trial trial, long seed, boolean inspectsNode, Runnable whenUp, boolean isRepeat) {
         try (LoadMeter meter = LoadMeter.start()) {
             WireListener listener = new Both(listeners.apply(seed), new EndOfInit(meter, whenUp));
+            Optional<DoubleSupplier> waitFactor = isRepeat ? Optional.of(meter::lengthenWait) : Optional.empty();
             Optional<ResultsFolder> results = folder.get();
-            Optional<Outcome> outcome =
-                    results.isPresent() ? runAndKeep(trial, seed, results.get(), listener) : run(trial, seed, listener);
+            Optional<Outcome> outcome = results.isPresent()
+                    ? runAndKeep(trial, seed, results.get(), listener, waitFactor)
+                    : run(trial, seed, listener, waitFactor);
+            Load load = meter.load();
             return outcome.map(judged -> inspectsNode ? Simulation.withHazards(judged, hazards, trial) : judged)
-                    .map(judged -> meter.warning().map(judged::with).orElse(judged));
+                    .map(judged -> load.isBusy() ? judged.with(load.asWarning()) : judged);
         }
     }
 
-    private Optional<Outcome> runAndKeep(Trial trial, long seed, ResultsFolder results, WireListener listener) {
+    private Optional<Outcome> runAndKeep(
+            Trial trial, long seed, ResultsFolder results, WireListener listener, Optional<DoubleSupplier> waitFactor) {
         try (NodeLogs logs = results.openLogs(trial, seed)) {
-            Optional<Outcome> outcome = run(trial, seed, new Both(logs, listener));
+            Optional<Outcome> outcome = run(trial, seed, new Both(logs, listener), waitFactor);
             outcome.ifPresent(judged -> results.writeHistory(trial, judged));
             return outcome;
         }
     }
 
-    private Optional<Outcome> run(Trial trial, long seed, WireListener listener) {
+    private Optional<Outcome> run(Trial trial, long seed, WireListener listener, Optional<DoubleSupplier> waitFactor) {
         return OutOfMemory.guard(
                 seed,
                 trial.workload(),
                 trial,
-                () -> ProcessRun.unlessInterrupted(command, trial.workload(), trial, seed, listener));
+                () -> ProcessRun.unlessInterrupted(command, trial.workload(), trial, seed, listener, waitFactor));
     }
 
     /** The clients send nothing but {@code init} until every node has replied to it. */

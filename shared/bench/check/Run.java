@@ -1,6 +1,5 @@
 package bench.check;
 
-import bench.checker.Anomaly;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.RunOptions;
@@ -11,7 +10,6 @@ import bench.task.TaskWorkload;
 import bench.workload.AdministeredWorkload;
 import bench.workload.MachineWorkload;
 import bench.workload.Workload;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,8 +20,7 @@ import java.util.Optional;
  * @param options the options of {@code check} that, with {@code --seed}, replay it
  * @param load is present if the machine was busy
  */
-public record Run(
-        Phase phase, boolean isMain, Trial trial, RunOptions options, Outcome outcome, Optional<Anomaly> load) {
+public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, Outcome outcome, Optional<Load> load) {
     public long seed() {
         return outcome.seed();
     }
@@ -39,7 +36,11 @@ public record Run(
 
     /** Whether the machine's load has left this run undecided. */
     public boolean wasCrowdedOut() {
-        return load.filter(outcome.anomalies()::contains).isPresent();
+        return load.map(Load::asWarning).filter(outcome.anomalies()::contains).isPresent();
+    }
+
+    boolean hadHeavyLoad() {
+        return load.filter(Load::isHeavy).isPresent();
     }
 
     /** No other seed can vouch for such a run. A state machine's violation is harder to decide than a correct run. */
@@ -62,7 +63,7 @@ public record Run(
         }
         return limits.stream()
                 .flatMap(limit -> limit.check(outcome).stream())
-                .min(Comparator.comparing(BusyMachine::isLate))
+                .findFirst()
                 .map(missed -> new Run(
                         phase,
                         isMain,

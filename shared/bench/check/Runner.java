@@ -8,7 +8,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Runner {
     /**
-     * Returns the outcome, or nothing if the JVM is shutting down. It warns of {@link Outcome#BUSY_MACHINE} if the
+     * Returns the outcome, or nothing if the JVM is shutting down. It has {@link Load#asWarning} if the
      * machine was busy, and {@link BusyMachine} decides what follows.
      *
      * @param inspectsNode whether to add the checks that one seed is enough for, such as determinism
@@ -17,6 +17,11 @@ public interface Runner {
 
     /** @param whenUp may be called, more than once, after the nodes have started */
     default Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
+        return run(trial, seed, inspectsNode);
+    }
+
+    /** Makes a run again that load has left undecided, with a final wait that makes up for any load. */
+    default Optional<Outcome> repeat(Trial trial, long seed, boolean inspectsNode) {
         return run(trial, seed, inspectsNode);
     }
 

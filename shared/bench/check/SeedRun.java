@@ -19,10 +19,11 @@ import java.util.Optional;
  * Makes one seed's run of a batch, and keeps what its kind can prove. There is no run if the JVM is shutting down.
  *
  * @param reportsSource whether a seed that inspects the node also gets the subject's source anomalies
+ * @param isRepeat whether load has left an earlier run of the seed undecided
  */
-record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSource) {
+record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSource, boolean isRepeat) {
     Optional<Run> run(long seed) {
-        return confirmed(seed).map(BusyMachine::judge);
+        return confirmed(seed).map(run -> request.isSimulated() ? run : BusyMachine.judge(run));
     }
 
     /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
@@ -68,15 +69,16 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
             turn.awaitIdleMachine();
         }
         Runnable whenUp = needsIdleMachine ? () -> {} : turn::nodesAreUp;
-        Optional<Outcome> made = request.subject().runner().run(trial, seed, inspectsNode, whenUp);
+        Runner runner = request.subject().runner();
+        Optional<Outcome> made =
+                isRepeat ? runner.repeat(trial, seed, inspectsNode) : runner.run(trial, seed, inspectsNode, whenUp);
         if (made.isEmpty()) {
             return Optional.empty();
         }
         var found = new ArrayList<>(made.get().anomalies());
-        Optional<Anomaly> load = found.stream()
-                .filter(anomaly -> anomaly.type().equals(Outcome.BUSY_MACHINE))
-                .findFirst();
-        load.ifPresent(found::remove);
+        Optional<Load> load =
+                found.stream().map(Load::in).flatMap(Optional::stream).findFirst();
+        load.map(Load::asWarning).ifPresent(found::remove);
         var run = new Run(
                 batch.phase(),
                 batch.series().isMain(),

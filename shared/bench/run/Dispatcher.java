@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import node.Loop;
 import sim.engine.Engine;
@@ -132,15 +134,20 @@ final class Dispatcher<A> {
         return generator.hasFinalPhase();
     }
 
-    /** Runs each thread's final operations. The order matters, because a value is lost if the last read lacks it. */
-    void finish(Optional<Integer> lastThread) {
+    /**
+     * Runs each thread's final operations. The order matters, because a value is lost if the last read lacks it.
+     *
+     * @param waitFactor slows down the clock by which the generator gives up
+     */
+    void finish(Optional<Integer> lastThread, DoubleSupplier waitFactor) {
         long startNanos = clients.elapsedNanos();
+        LongSupplier clock = () -> (long) ((clients.elapsedNanos() - startNanos) / waitFactor.getAsDouble());
         clients.beginFinalPhase();
         idle.clear();
         List<Integer> order = shuffledThreads();
         lastThread.ifPresent(last -> order.sort(Comparator.comparing(last::equals)));
         await(done -> {
-            order.forEach(thread -> continueFinalPhase(thread, startNanos));
+            order.forEach(thread -> continueFinalPhase(thread, clock));
             whenAllAreIdle(done);
         });
     }
@@ -155,15 +162,15 @@ final class Dispatcher<A> {
         return new ArrayList<>(byRank.values());
     }
 
-    private void continueFinalPhase(int thread, long startNanos) {
-        A action = generator.nextFinal(clients.process(thread), clients.elapsedNanos() - startNanos);
+    private void continueFinalPhase(int thread, LongSupplier clock) {
+        A action = generator.nextFinal(clients.process(thread), clock.getAsLong());
         if (action == null) {
             release(thread);
             return;
         }
         clients.start(thread, action, () -> {
             Duration pause = generator.finalPause(clients.process(thread));
-            engine.loop().after(pause.toNanos(), () -> continueFinalPhase(thread, startNanos));
+            engine.loop().after(pause.toNanos(), () -> continueFinalPhase(thread, clock));
         });
     }
 

@@ -123,7 +123,7 @@ public final class ExternalRun<A> {
         faults.get();
         calls.run(servers::recover).get();
         if (servers.failure().isEmpty()) {
-            dispatcher.finish(Optional.empty());
+            dispatcher.finish(Optional.empty(), () -> 1);
         }
         loop.close();
     }

@@ -8,6 +8,7 @@ import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 import node.RealTimeLoop;
 import sim.engine.DiskQuota;
 import sim.engine.Engine;
@@ -38,7 +39,7 @@ public final class ProcessRun<A> {
      *     shows, depend on the moment too; and when things happen is up to the machine
      */
     public static <A> Outcome run(List<String> command, Workload<A> workload, Trial trial, long seed) {
-        var outcome = unlessInterrupted(command, workload, trial, seed, WireListener.NONE);
+        var outcome = unlessInterrupted(command, workload, trial, seed, WireListener.NONE, Optional.empty());
         Children.requireToLive();
         return outcome.orElseThrow();
     }
@@ -46,19 +47,25 @@ public final class ProcessRun<A> {
     /**
      * As {@link #run}, and reports log lines and messages to {@code listener} as they happen.
      *
+     * @param waitFactor see {@link WorkloadRun#lengthenFinalWait}
      * @return nothing where the bench is ending: it has killed the nodes, and nothing true is left to be said of them
      */
     public static <A> Optional<Outcome> unlessInterrupted(
-            List<String> command, Workload<A> workload, Trial trial, long seed, WireListener listener) {
+            List<String> command,
+            Workload<A> workload,
+            Trial trial,
+            long seed,
+            WireListener listener,
+            Optional<DoubleSupplier> waitFactor) {
         long limitBytes = Math.min(MAX_TRACE_BYTES, Runtime.getRuntime().maxMemory() / 8);
         var trace = Trace.fromWire(limitBytes);
         trace.subscribe(listener::observe);
-        return run(command, workload, trial, seed, listener, trace).map(outcome -> outcome.with(trace));
+        return run(command, workload, trial, seed, listener, trace, waitFactor).map(outcome -> outcome.with(trace));
     }
 
     /** As {@link #run}, but records no trace, which would slow down a measurement of throughput. */
     public static <A> Outcome untraced(List<String> command, Workload<A> workload, Trial trial, long seed) {
-        var outcome = run(command, workload, trial, seed, WireListener.NONE, Recorder.NONE);
+        var outcome = run(command, workload, trial, seed, WireListener.NONE, Recorder.NONE, Optional.empty());
         Children.requireToLive();
         return outcome.orElseThrow();
     }
@@ -69,9 +76,11 @@ public final class ProcessRun<A> {
             Trial trial,
             long seed,
             WireListener listener,
-            Recorder recorder) {
+            Recorder recorder,
+            Optional<DoubleSupplier> waitFactor) {
         var loop = new RealTimeLoop(() -> {});
         var run = new ProcessRun<>(loop, Engines.realTime(loop, trial, seed, recorder), workload, trial);
+        waitFactor.ifPresent(run.workloadRun::lengthenFinalWait);
         try {
             run.createNodes(command, listener);
             loop.submit(List.of(() -> run.watch(0), () -> {

@@ -11,7 +11,7 @@ public sealed interface Symptom {
     /** A node looped, blocked, flooded the network or filled the memory, so every re-run takes seconds. */
     record Runaway() implements Symptom {}
 
-    /** A node was not ready in time, or missed a limit on a figure that depends on its speed. */
+    /** A node was not ready in time, or missed a limit on a figure. All figures depend on the machine's speed. */
     record Late() implements Symptom {}
 
     /** A node's files outgrew the quota. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 import java.util.stream.Stream;
 import node.Loop;
 import node.RpcError;
@@ -34,6 +35,8 @@ final class WorkloadRun<A> {
     /** Replies that took seconds make the kernel's timeout grow, so a lost message can take this long to be resent. */
     private static final Duration QUIET_PERIOD_AFTER_DELAYS = Duration.ofSeconds(40);
 
+    private static final Duration WAIT_STEP = Duration.ofMillis(250);
+
     /** From this latency on, a message may take as long as a client waits. */
     private static final double HIGH_LATENCY_MILLIS = 500;
 
@@ -48,6 +51,7 @@ final class WorkloadRun<A> {
     private long originNanos;
     private long mainPhaseStartNanos;
     private List<String> remarks = List.of();
+    private Optional<DoubleSupplier> waitFactor = Optional.empty();
     private boolean isComplete;
 
     WorkloadRun(Engine engine, Workload<A> workload, Trial trial) {
@@ -81,6 +85,11 @@ final class WorkloadRun<A> {
         return steps.flatMap(StepJudge::remark);
     }
 
+    /** Multiplies the quiet period, and the time for the final operations, by a factor that may change meanwhile. */
+    void lengthenFinalWait(DoubleSupplier factor) {
+        waitFactor = Optional.of(factor);
+    }
+
     /** Runs all phases, as one task of the engine's loop. The main phase is usually {@link #runOperations}. */
     void run(Runnable mainPhase) {
         trial.stress()
@@ -104,11 +113,11 @@ final class WorkloadRun<A> {
         mainPhase.run();
         if (dispatcher.needsQuietPeriod()) {
             var growth = engine.network().measureGrowth(QUIET_PERIOD);
-            sleep(quietPeriod());
+            waitQuietly();
             remarks = growth.remark().stream().toList();
         }
         if (dispatcher.hasFinalPhase()) {
-            dispatcher.finish(trial.script().flatMap(Script::lastReader));
+            dispatcher.finish(trial.script().flatMap(Script::lastReader), waitFactor.orElse(() -> 1));
         }
         isComplete = true;
     }
@@ -127,6 +136,18 @@ final class WorkloadRun<A> {
             for (String node : groups.get(group)) {
                 engine.labels().set(node, NodeSelector.GROUP, Integer.toString(group));
             }
+        }
+    }
+
+    /** A lengthened wait takes short steps, so that a stall of the judge uses up only one of them. */
+    private void waitQuietly() {
+        if (waitFactor.isEmpty()) {
+            sleep(quietPeriod());
+            return;
+        }
+        long usualSteps = quietPeriod().dividedBy(WAIT_STEP);
+        for (int step = 0; step < usualSteps * waitFactor.get().getAsDouble(); step++) {
+            sleep(WAIT_STEP);
         }
     }
 

@@ -3,7 +3,6 @@ package bench.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.checker.Anomaly;
@@ -17,6 +16,7 @@ import bench.run.ProcessNotes;
 import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +31,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import score.Limit;
 
 /** Load can leave a check undecided, but neither passes a wrong program nor fails a correct one. */
@@ -45,11 +46,20 @@ class BusyMachineTest {
 
         @Override
         public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
+            return attempt(seed, false);
+        }
+
+        @Override
+        public Optional<Outcome> repeat(Trial trial, long seed, boolean inspectsNode) {
+            return attempt(seed, true);
+        }
+
+        private Optional<Outcome> attempt(long seed, boolean hasLongerWait) {
             String[] attempts = scripts.getOrDefault(seed, "ok").split(" / ");
             String script = made.contains(seed) ? attempts[attempts.length - 1] : attempts[0];
             made.add(seed);
             List<Anomaly> found = Stream.of(script.split(", "))
-                    .flatMap(BusyMachineTest::anomaly)
+                    .flatMap(type -> anomaly(type, hasLongerWait))
                     .toList();
             String vacuous = script.contains("no reads") ? "no reads" : null;
             int operations = script.contains("late init") ? 0 : 1;
@@ -79,11 +89,15 @@ class BusyMachineTest {
         }
     }
 
-    private static Stream<Anomaly> anomaly(String type) {
+    private static Stream<Anomaly> anomaly(String type, boolean hasLongerWait) {
         return switch (type) {
             case "ok", "no reads" -> Stream.empty();
             case "silent nodes" -> Stream.of(ProcessNotes.NO_REPLY_TO_INIT);
-            case BUSY -> Stream.of(Anomaly.warns(type, 1, ""));
+            case BUSY -> Stream.of(new Load(2, Duration.ZERO, hasLongerWait).asWarning());
+            case "overload" -> Stream.of(new Load(11, Duration.ZERO, hasLongerWait).asWarning());
+            case "short stall" -> Stream.of(new Load(1, Duration.ofMillis(550), hasLongerWait).asWarning());
+            case "long stall" -> Stream.of(new Load(1, Duration.ofSeconds(3), hasLongerWait).asWarning());
+            case "freeze" -> Stream.of(new Load(1.2, Duration.ofSeconds(6), hasLongerWait).asWarning());
             case "late init" -> Stream.of(new Symptom.Late().fails(Outcome.NODE_FAILURE, ""));
             default -> Stream.of(Anomaly.fails(type, 1, ""));
         };
@@ -92,13 +106,25 @@ class BusyMachineTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         2   | lost, late answer                           | fail
-        2   | lost, late answer, busy machine             | vacuous
+        2   | lost, late answer, busy machine             | fail
+        2   | lost, overload                              | vacuous
+        2   | lost, overload / lost, busy machine         | fail
+        2   | lost, busy machine / lost, overload         | vacuous
+        2   | lost, short stall / ok                      | fail
+        2   | lost, long stall / ok                       | pass
+        2   | lost, long stall                            | fail
+        2   | lost, freeze                                | vacuous
+        2   | no leader, busy machine                     | vacuous
+        2   | no leader, short stall / ok                 | pass
+        2   | too slow, short stall / ok                  | pass
+        2   | too slow, short stall / too slow            | fail
+        2   | too many messages                           | fail
         2   | too slow, busy machine                      | vacuous
         2   | late init                                   | fail
         2   | late init, busy machine                     | vacuous
         2   | node failure, busy machine                  | fail
         2   | late answer, phantom, busy machine          | fail
-        2   | too slow, too many messages, busy machine   | fail
+        2   | too slow, too many messages, busy machine   | vacuous
         2   | busy machine                                | pass
         2   | lost, busy machine / lost                   | fail
         2   | lost, busy machine / ok                     | pass
@@ -108,7 +134,8 @@ class BusyMachineTest {
         2   | lost, busy machine / no reads               | vacuous
         2   | never ok / ok                               | fail
         201 | lost                                        | fail
-        201 | lost, busy machine                          | vacuous
+        201 | lost, busy machine                          | fail
+        201 | lost, overload                              | vacuous
         201 | lost, busy machine / lost                   | fail
         201 | phantom, busy machine                       | fail
         201 | late answer                                 | pass
@@ -136,7 +163,7 @@ class BusyMachineTest {
     void anUndecidedRunNeverLetsACheckPass(
             @ForAll("runs") Map<Long, String> runs, @ForAll("seeds") long seed, @ForAll boolean areSideBySide) {
         var withUndecided = new HashMap<>(runs);
-        withUndecided.put(seed, "lost, busy machine");
+        withUndecided.put(seed, "lost, overload");
 
         assertNotEquals(
                 "pass",
@@ -145,7 +172,7 @@ class BusyMachineTest {
 
     @Test
     void anUndecidedCheckNamesWhatWasSeenAndGivesNoAdviceOnFlushing() {
-        CheckSummary summary = new Scripted(Map.of(1L, "no reads", 2L, "lost, silent nodes, busy machine"), 2).check();
+        CheckSummary summary = new Scripted(Map.of(1L, "no reads", 2L, "lost, silent nodes, overload"), 2).check();
 
         assertContains(summary.vacuous(), "the machine was busy", "(lost)");
         assertEquals(
@@ -155,7 +182,7 @@ class BusyMachineTest {
 
     @Test
     void theReportShowsTheUndecidedRun() {
-        CheckResult result = Checks.run(new Scripted(Map.of(2L, "lost, busy machine"), 2).request());
+        CheckResult result = Checks.run(new Scripted(Map.of(2L, "lost, overload"), 2).request());
 
         assertEquals(2, result.decisiveRun().orElseThrow().seed());
     }
@@ -192,27 +219,63 @@ class BusyMachineTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"wait_ms, VACUOUS", "server_msgs_per_op, FAIL"})
-    void loadCanExplainAMissedLimitOnTimeButNotOnMessages(String figure, Verdict verdict) {
+    @ValueSource(strings = {"wait_ms", "server_msgs_per_op"})
+    void loadCanExplainAnyMissedLimit(String figure) {
         CheckRequest request = new Scripted(Map.of(1L, BUSY, 2L, BUSY, 3L, BUSY), 2).request();
 
         assertEquals(
-                verdict,
+                Verdict.VACUOUS,
                 Checks.run(request.within(List.of(Limit.of(figure, 1)))).verdict());
     }
 
     @Test
-    void theLoadOfTheStartCountsOnlyUntilTheNodesAreUp() {
-        var meter = new LoadMeter();
-        meter.add(2_000_000_000, 200_000_000);
-        assertTrue(meter.warning().isPresent());
+    void aValueThatIsStillMissingIsTheFailureToExplain() {
+        CheckResult result = Checks.run(new Scripted(Map.of(2L, "too slow, lost, busy machine"), 2).request());
 
-        meter.nodesAreUp();
-        meter.add(220_000_000, 200_000_000);
-        assertFalse(meter.warning().isPresent());
+        Outcome outcome = result.firstFailure().orElseThrow().outcome();
+        assertEquals("lost", outcome.gravest().type());
+        assertContains(outcome.gravest().text(), "waited 2.0 times as long");
+        assertFalse(outcome.failsFor("too slow"));
+    }
 
-        meter.add(580_000_000, 200_000_000);
-        meter.nodesAreUp();
-        assertContains(meter.warning().orElseThrow().text(), "2.0 times");
+    @Test
+    void aRunThatStaysUndecidedDoesNotHideAnotherRunsLostValues() {
+        String late = "late answer, busy machine";
+        var program = new Scripted(Map.of(1L, late, 2L, late, 3L, "lost, busy machine"), 0);
+
+        assertEquals("fail", program.check().verdict());
+        assertEquals(List.of(1L, 2L, 3L, 1L, 3L), officialRuns(program));
+    }
+
+    @Test
+    void aMachineBeyondTheBoundGetsOnlyTwoRepeats() {
+        String lost = "lost, overload";
+        var program = new Scripted(Map.of(1L, lost, 2L, lost, 3L, lost), 0);
+
+        assertEquals("vacuous", program.check().verdict());
+        assertEquals(List.of(1L, 2L, 3L, 1L, 2L), officialRuns(program));
+    }
+
+    private static List<Long> officialRuns(Scripted program) {
+        return program.made().stream().filter(seed -> seed <= 3).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        too slow                    | 1
+        too many messages, too slow | 1
+        late init                   | 1
+        too slow, lost              | 0
+        phantom                     | 0
+        """)
+    void aRunThatIsOnlyLateMentionsLoadWhateverTheMeterReads(String script, long lines) {
+        CheckSummary summary = new Scripted(Map.of(2L, script), 2).check();
+
+        assertEquals("fail", summary.verdict());
+        assertEquals(
+                lines,
+                summary.anomalies().stream()
+                        .filter(anomaly -> anomaly.text().contains("A busy machine can cause this"))
+                        .count());
     }
 }

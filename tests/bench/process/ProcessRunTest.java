@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import node.Message;
@@ -224,7 +225,7 @@ class ProcessRunTest {
         List<String> missing = List.of(folder.resolve("missing").toString());
 
         Outcome outcome = ProcessRun.unlessInterrupted(
-                        missing, new Ping.Load(), Runs.trial("-w echo --node-count 2"), 1, listener)
+                        missing, new Ping.Load(), Runs.trial("-w echo --node-count 2"), 1, listener, Optional.empty())
                 .orElseThrow();
 
         assertTells(outcome, "n0 could not be started");

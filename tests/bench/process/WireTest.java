@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import node.Json;
 import node.Message;
@@ -57,7 +58,8 @@ class WireTest {
     @BeforeAll
     static void run(@TempDir Path folder) throws IOException {
         var trial = Runs.trial("-w echo --rate 200 --node-count 1 --time-limit 0.5");
-        outcome = ProcessRun.unlessInterrupted(Script.onEcho(folder, ON_ECHO), new Ping.Load(), trial, 1, RECORDER)
+        outcome = ProcessRun.unlessInterrupted(
+                        Script.onEcho(folder, ON_ECHO), new Ping.Load(), trial, 1, RECORDER, Optional.empty())
                 .orElseThrow();
         assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.anomalies().toString());
     }
