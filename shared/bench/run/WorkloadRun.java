@@ -119,6 +119,7 @@ final class WorkloadRun<A> {
         if (dispatcher.hasFinalPhase()) {
             dispatcher.finish(trial.script().flatMap(Script::lastReader), waitFactor.orElse(() -> 1));
         }
+        engine.retryLoops().awaitSuspects(this::sleep);
         isComplete = true;
     }
 

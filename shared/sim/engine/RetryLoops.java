@@ -3,6 +3,7 @@ package sim.engine;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import node.Message;
 import sim.runtime.NodeEnded;
@@ -12,6 +13,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * Stops the handler of a client's request that keeps retrying a {@code cas} on a key that nobody changes. Such a loop
  * awaits each reply, so it can stay below the {@link RunawayLimits} for a whole run.
+ *
+ * <p>A handler that waits out a lease sends the same messages, and only time tells the two apart. So no handler is
+ * stopped while the clients run. If one is still retrying after that, the run goes into overtime.
  *
  * <p>Correct nodes spin too, so these do not count:
  *
@@ -24,8 +28,8 @@ import tools.jackson.databind.JsonNode;
 public final class RetryLoops {
     private static final int MIN_ATTEMPTS = 1_000;
 
-    /** Twice as long as a client waits, so the node has already left a request unanswered. */
-    private static final Duration MIN_DURATION = Duration.ofSeconds(10);
+    /** Longer than an official run, and than a lease or a deadline of one minute. */
+    private static final Duration MIN_DURATION = Duration.ofSeconds(70);
 
     private record Key(String store, JsonNode name) {
         static Key of(Message request) {
@@ -49,6 +53,7 @@ public final class RetryLoops {
     private final Map<Key, Map<Long, Attempts>> attemptsByKey = new HashMap<>();
 
     private boolean isEnabled;
+    private boolean isOvertime;
 
     RetryLoops(LongSupplier nanoTime, FaultLog faults) {
         this.nanoTime = nanoTime;
@@ -58,6 +63,24 @@ public final class RetryLoops {
     /** Only for the runs of a workload. A scripted test may keep a handler waiting for as long as it likes. */
     public void enable() {
         isEnabled = true;
+    }
+
+    /** Prolongs a finished run until its retrying handlers have ended, or have had the time to be stopped. */
+    public void awaitSuspects(Consumer<Duration> sleep) {
+        isOvertime = true;
+        for (int seconds = 0; seconds <= MIN_DURATION.toSeconds() && hasSuspect(); seconds++) {
+            sleep.accept(Duration.ofSeconds(1));
+        }
+    }
+
+    private boolean hasSuspect() {
+        return attemptsByKey.values().stream()
+                .flatMap(byRequest -> byRequest.entrySet().stream())
+                .anyMatch(entry -> isSuspect(entry.getValue()) && requests.containsValue(entry.getKey()));
+    }
+
+    private boolean isSuspect(Attempts attempts) {
+        return attempts.count() > MIN_ATTEMPTS && !faults.hasHeldUp();
     }
 
     /** Runs the handler of a client's request. */
@@ -86,8 +109,7 @@ public final class RetryLoops {
         Attempts attempts = attemptsByKey
                 .computeIfAbsent(key, _ -> new HashMap<>())
                 .merge(request, new Attempts(1, nowNanos), Attempts::plus);
-        boolean isLong = attempts.count() > MIN_ATTEMPTS && nowNanos - attempts.sinceNanos() > MIN_DURATION.toNanos();
-        if (isLong && !faults.hasHeldUp()) {
+        if (isOvertime && nowNanos - attempts.sinceNanos() > MIN_DURATION.toNanos() && isSuspect(attempts)) {
             throw NodeEnded.runaway("floods the network by retrying in a loop: one handler has sent " + key.store()
                     + " " + attempts.count() + " cas requests for key " + key.name() + ", which nobody has changed for "
                     + MIN_DURATION.toSeconds() + " s");

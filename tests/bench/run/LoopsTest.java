@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import bench.checker.Anomaly;
 import bench.explain.FloodOnset;
 import cli.Check;
 import java.time.Duration;
@@ -17,12 +18,14 @@ import node.Node;
 import node.Request;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import sim.event.Event;
 import sim.event.Trace;
 import testing.FullRun;
 import testing.Runs;
 
-/** An endless loop is stopped early, and a node that is only busy is left alone. */
+/** An endless loop is stopped, and a node that is only busy or waiting is left alone. */
 @Tag("long")
 class LoopsTest {
     private static final String OPTIONS = "-w echo --node-count 1 --rate 1 --time-limit 14 --latency 2";
@@ -47,6 +50,13 @@ class LoopsTest {
             });
         }
 
+        void waitOutLease() {
+            after(Duration.ofSeconds(12), () -> store.write("lock", 0));
+            while (!store.cas("lock", 0, 1)) {
+                sleep(Duration.ofMillis(5));
+            }
+        }
+
         void spin(int seconds) {
             Instant end = now().plusSeconds(seconds);
             while (now().isBefore(end)) {
@@ -60,7 +70,19 @@ class LoopsTest {
         Outcome outcome = run(TRIAL, node -> node.spin(FOR_EVER));
 
         assertTrue(Symptom.isFlood(outcome.gravest()));
-        assertContains(outcome.gravest().text(), "key \"lock\", which nobody has changed for 10 s");
+        assertContains(outcome.gravest().text(), "key \"lock\", which nobody has changed for 70 s");
+    }
+
+    /** The run lasts 14 s, so the longer loops end in its overtime. Echo requires a reply in time. */
+    @ParameterizedTest
+    @ValueSource(ints = {12, 20, 60})
+    void aLoopThatEndsByItselfIsNoFlood(int seconds) {
+        assertEquals(List.of("unanswered"), failures(run(TRIAL, node -> node.spin(seconds))));
+    }
+
+    @Test
+    void aHandlerMayPollALockDuringASlowStart() {
+        assertEquals(List.of("unanswered"), failures(run(TRIAL, Spinner::waitOutLease)));
     }
 
     @Test
@@ -124,6 +146,13 @@ class LoopsTest {
 
     private static Outcome run(Trial trial, Consumer<Spinner> inFirstHandler) {
         return Runs.simulate(() -> new Spinner(inFirstHandler), trial, 1);
+    }
+
+    private static List<String> failures(Outcome outcome) {
+        return outcome.anomalies().stream()
+                .filter(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS)
+                .map(Anomaly::type)
+                .toList();
     }
 
     private static Optional<Event> onset(int spinSeconds) {
