@@ -24,7 +24,6 @@ public final class ExplanationText {
 
     static final String SEE_ALL = "See all with --trace, or in the report.";
 
-    private static final int WIDEST_ALIGNED_COLUMN = 32;
     private static final int LONGEST_PROBLEM = 250;
 
     private ExplanationText() {}
@@ -91,7 +90,7 @@ public final class ExplanationText {
         lines.addAll(fields(explanation));
         lines.addAll(source(explanation.quotes(), explanation.subject()));
         lines.addAll(paragraph.apply("The steps that led there (" + summary(explanation) + "):"));
-        lines.addAll(inColumns(explanation.events()));
+        lines.addAll(TraceText.of(explanation));
         return lines;
     }
 
@@ -113,7 +112,7 @@ public final class ExplanationText {
     static List<String> trace(Explanation explanation) {
         return isAboutStall(explanation) && explanation.shrunk() == null
                 ? List.of("  Left out: the rest of the run. " + SEE_ALL)
-                : inColumns(explanation.events());
+                : TraceText.of(explanation);
     }
 
     /** @param paragraph lays out a label and its text */
@@ -181,34 +180,7 @@ public final class ExplanationText {
 
     /** Returns the rows in aligned columns, with a {@code >} before each marked one. */
     public static List<String> inColumns(List<Line> events) {
-        String margin = events.stream().anyMatch(Line::isMarked) ? " " : "";
-        String format = "%s%8s  %-" + (widest(events, Line::who) + 1) + "s  ";
-        var noted = events.stream().filter(line -> !line.note().isEmpty()).toList();
-        int aligned = Math.min(WIDEST_ALIGNED_COLUMN, widest(noted, Line::what) + 1);
-        var lines = new ArrayList<String>();
-        for (Line line : events) {
-            if (line.time().equals(Timeline.OMISSION)) {
-                lines.addAll(wrapped("  ", line.what()));
-            } else {
-                String start = format.formatted(line.isMarked() ? ">" : margin, line.time(), line.who());
-                lines.addAll(row(start, line, aligned));
-            }
-        }
-        return lines;
-    }
-
-    /** A note that does not fit beside its message goes below it. */
-    private static List<String> row(String start, Line line, int aligned) {
-        int room = COLUMNS - start.length();
-        String what = Phrases.abbreviate(line.what(), room);
-        if (line.note().isEmpty()) {
-            return List.of(start + what);
-        }
-        String note = "  " + Phrases.abbreviate(line.note(), room - 2);
-        int column = Math.min(Math.max(aligned, what.length()), room - note.length());
-        return column < what.length()
-                ? List.of(start + what, " ".repeat(start.length() + Math.min(aligned, column)) + note)
-                : List.of(start + what + " ".repeat(column - what.length()) + note);
+        return TraceText.of(events, "");
     }
 
     private static String verdict(Explanation explanation) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import sim.fault.Act;
 import tools.jackson.databind.JsonNode;
 
@@ -45,10 +45,13 @@ final class Repeats {
 
     /**
      * @param marks the sends of which no field is ignored, because the diagnosis may quote it
-     * @param isUnusual a message that matches this is not grouped with one that does not
+     * @param doesTheSame whether a repeat has the effect of the message before it
      */
     static List<List<TracedMessage>> of(
-            List<TracedMessage> messages, EventGraph graph, Set<Integer> marks, Predicate<TracedMessage> isUnusual) {
+            List<TracedMessage> messages,
+            EventGraph graph,
+            Set<Integer> marks,
+            BiPredicate<TracedMessage, TracedMessage> doesTheSame) {
         var repeats = new Repeats(graph.mainOperations().size() + SPARE_VALUES, marks);
         for (TracedMessage message : messages) {
             repeats.count(message);
@@ -60,8 +63,9 @@ final class Repeats {
             Content content = repeats.content(message);
             List<TracedMessage> group = latest.get(content);
             if (group == null
-                    || isUnusual.test(group.getLast()) != isUnusual.test(message)
-                    || !repeats.result(group.getLast()).equals(repeats.result(message))) {
+                    || !repeats.result(group.getLast()).equals(repeats.result(message))
+                    || repeats.needsOwnMark(message, group)
+                    || !doesTheSame.test(message, group.getLast())) {
                 group = new ArrayList<>();
                 groups.add(group);
                 latest.put(content, group);
@@ -69,6 +73,13 @@ final class Repeats {
             group.add(message);
         }
         return groups;
+    }
+
+    /** A mark must stand at the time of its message. Only a series of marked drops shares one. */
+    private boolean needsOwnMark(TracedMessage message, List<TracedMessage> group) {
+        boolean continuesDrops = message.deliveries().isEmpty()
+                && marks.contains(group.getFirst().sent());
+        return marks.contains(message.sent()) && !continuesDrops;
     }
 
     private void count(TracedMessage message) {

@@ -11,28 +11,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import sim.event.Event;
-import sim.fault.Act;
-import sim.fault.Cut;
 
 /**
- * The events that a trace shows, whatever the diagnosis: the operations, the faults, uncaught exceptions, and the
- * servers' messages from the first operation on.
+ * The events that a trace shows, whatever the diagnosis: the operations, uncaught exceptions, each message that a
+ * fault hit, and the servers' messages from the first operation on.
  *
  * <p>The final phase asks every node the same, and shrinking does not reduce it. So it is shown only up to the checker's
  * evidence, and without the other requests that change nothing. Its first failed operation, and each type of server
  * message, appear all the same.
  */
 final class RunOutline {
-    private static final Set<String> STORE_UPDATES = Set.of("write_ok", "cas_ok");
+    static final Set<String> STORE_UPDATES = Set.of("write_ok", "cas_ok");
 
     private final EventGraph graph;
-    private final Set<Act> faults;
     private final Set<TracedMessage> shown = new HashSet<>();
     private final Set<TracedMessage> skipped = new HashSet<>();
 
     private RunOutline(EventGraph graph) {
         this.graph = graph;
-        this.faults = new HashSet<>(graph.effectiveFaults());
     }
 
     static List<Integer> of(EventGraph graph, List<TracedOperation> evidence) {
@@ -109,12 +105,9 @@ final class RunOutline {
         }
     }
 
-    /** A partition needs no row for its beginning, because each message that it drops names it. */
     private boolean includes(int id) {
         return switch (graph.event(id)) {
             case Event.Sent sent -> includes(graph.message(sent.message()));
-            case Event.Began began -> !(began.act().effect() instanceof Cut);
-            case Event.Over over -> faults.contains(over.act());
             case Event.Threw _ ->
                 graph.taskOf(id)
                         .filter(task -> Endpoints.isNode(task.node()))

@@ -13,49 +13,93 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sim.event.Event;
+import sim.fault.Act;
 
 /** Puts events into rows. Events that repeat share a row, and so do most requests and their replies. */
 final class TraceRows {
-    private static final long LATE_NANOS = 500_000_000;
-
-    /** A line, and the events that it stands for. */
-    record Row(Line line, List<Integer> events) {}
+    /**
+     * A line, and the events that it stands for.
+     *
+     * @param position the event at which it stands
+     * @param rank the importance of its mark, from 0 for the highest
+     */
+    record Row(Line line, List<Integer> events, int position, int rank) {}
 
     private record Cells(String who, String what, String note) {}
 
     private final EventGraph graph;
-    private final Set<Integer> marks;
+    private final Deliveries deliveries;
+    private final LastingFaults faults;
+    private final Set<Integer> markedEvents;
+    private final Map<Integer, Integer> ranks = new HashMap<>();
 
-    /** A mark on anything that happens to a request or its reply is a mark on both. */
-    TraceRows(EventGraph graph, Stream<Integer> marked) {
+    /** For each message that a fault dropped which began after it was sent, the event of the drop. */
+    private final Map<TracedMessage, Integer> dropsInFlight = new HashMap<>();
+
+    /**
+     * @param marked the most important first. A mark on anything that happens to a request or its reply is a mark on
+     *     both.
+     */
+    TraceRows(EventGraph graph, List<Integer> marked) {
         this.graph = graph;
-        this.marks = marked.flatMap(
-                        id -> graph.messageOf(id).map(TraceRows::exchange).orElse(Stream.of(id)))
-                .collect(Collectors.toSet());
+        this.deliveries = new Deliveries(graph);
+        this.faults = new LastingFaults(graph);
+        this.markedEvents = Set.copyOf(marked);
+        for (int id : marked) {
+            Stream<Integer> events =
+                    graph.messageOf(id).map(TraceRows::exchange).orElse(Stream.of(id));
+            events.filter(event -> !createsEmptyCollection(event))
+                    .forEach(event -> ranks.putIfAbsent(event, marked.indexOf(id)));
+        }
+        for (int id = 0; id < graph.size(); id++) {
+            if (graph.event(id) instanceof Event.Lost(long _, int number, Act act)) {
+                TracedMessage message = graph.message(number);
+                if (faults.inForceAt(id).anyMatch(span -> span.act().equals(act) && span.begin() > message.sent())) {
+                    dropsInFlight.putIfAbsent(message, id);
+                }
+            }
+        }
     }
 
-    private static Stream<Integer> exchange(TracedMessage message) {
+    /** Returns the sends of a request and its replies, given any of them. */
+    static Stream<Integer> exchange(TracedMessage message) {
         TracedMessage request = message.request().orElse(message);
         return Stream.concat(Stream.of(request), request.replies().stream()).map(TracedMessage::sent);
     }
 
-    /** Returns only the marked rows. They are not folded, because a count would miss the unmarked repeats. */
-    List<Row> marked() {
-        return rows(withMarks(List.of()).stream().map(List::of).toList());
+    /** A collection that stays empty can be the bug, but not one that the same task goes on to fill. */
+    private boolean createsEmptyCollection(int id) {
+        return graph.event(id) instanceof Event.Changed creation
+                && creation.before() == null
+                && List.of().equals(creation.after())
+                && graph.taskOf(id).orElseThrow().events().stream()
+                        .anyMatch(later -> later > id
+                                && graph.event(later) instanceof Event.Changed change
+                                && change.field().equals(creation.field()));
     }
 
-    /** Returns the rows of these events and of the marked ones, in order. */
+    LastingFaults faults() {
+        return faults;
+    }
+
+    /** Returns the marked rows and the faults. They are not folded, because a count would miss the unmarked repeats. */
+    List<Row> marked() {
+        return rows(completed(List.of()).stream().map(List::of).toList());
+    }
+
+    /** Returns the rows of these events, of the marked ones and of the faults, in order. */
     List<Row> of(Collection<Integer> events) {
         var messages = new ArrayList<TracedMessage>();
         var exceptions = new HashMap<Optional<Cells>, List<Integer>>();
         var groups = new ArrayList<List<Integer>>();
-        for (int id : withMarks(events)) {
+        for (int id : completed(events)) {
             switch (graph.event(id)) {
                 case Event.Sent sent -> messages.add(graph.message(sent.message()));
                 case Event.Threw _ ->
@@ -66,18 +110,50 @@ final class TraceRows {
             }
         }
         groups.addAll(exceptions.values());
-        for (List<TracedMessage> repeats : Repeats.of(messages, graph, marks, this::isUnusual)) {
+        for (List<TracedMessage> repeats : Repeats.of(messages, graph, ranks.keySet(), this::doesTheSame)) {
             groups.add(repeats.stream().map(TracedMessage::sent).toList());
         }
         return rows(groups);
     }
 
-    private List<Integer> withMarks(Collection<Integer> events) {
-        return Stream.concat(events.stream(), marks.stream())
-                .map(id -> graph.messageOf(id).map(this::rowOf).orElse(id))
+    /** Adds the marks, the faults and the late arrivals, and names each message by the send in whose row it stands. */
+    private List<Integer> completed(Collection<Integer> events) {
+        return Stream.of(events.stream(), ranks.keySet().stream(), causesOfMarks(), faults.events())
+                .flatMap(ids -> ids)
+                .flatMap(id -> graph.messageOf(id)
+                        .map(message -> Stream.concat(Stream.of(rowOf(message)), lateArrivals(message)))
+                        .orElse(Stream.of(id)))
                 .distinct()
                 .sorted(Comparator.comparing(this::moment))
                 .toList();
+    }
+
+    /** Returns the late arrivals that made a marked change. */
+    private Stream<Integer> causesOfMarks() {
+        return graph.messages().stream()
+                .flatMap(this::lateArrivals)
+                .filter(id -> rankOf(id).isPresent());
+    }
+
+    /** Returns the arrivals that need their own rows. A request to a store already stands at its first arrival. */
+    private Stream<Integer> lateArrivals(TracedMessage message) {
+        return message.deliveries().stream()
+                .filter(deliveries::isLate)
+                .filter(delivery ->
+                        !deliveries.changesBy(delivery).isEmpty() || markedEvents.contains(delivery.start()))
+                .map(TracedTask::start)
+                .filter(start -> start != moment(message.sent()) && !Endpoints.isClient(message.dest()));
+    }
+
+    /** An arrival shares the mark of its message, and those of the changes that it made. */
+    private Optional<Integer> rankOf(int id) {
+        Stream<Integer> related = Stream.of(id);
+        if (graph.event(id) instanceof Event.Received received) {
+            related = Stream.concat(
+                    Stream.of(graph.message(received.message()).sent()),
+                    deliveries.changesBy(graph.taskOf(id).orElseThrow()).stream());
+        }
+        return related.filter(ranks::containsKey).map(ranks::get).min(Comparator.naturalOrder());
     }
 
     private List<Row> rows(List<List<Integer>> groups) {
@@ -86,6 +162,14 @@ final class TraceRows {
                 .sorted(Comparator.comparing(group -> moment(group.getFirst())))
                 .flatMap(group -> cells(group.getFirst()).map(cells -> row(cells, group, firsts)).stream())
                 .toList();
+    }
+
+    private boolean doesTheSame(TracedMessage repeat, TracedMessage before) {
+        boolean crossesCrash = faults.all()
+                .filter(span -> moment(before.sent()) < span.begin() && span.begin() < arrival(repeat))
+                .map(span -> span.act().effect())
+                .anyMatch(effect -> effect.crashes(repeat.src()) || effect.crashes(repeat.dest()));
+        return isUnusual(repeat) == isUnusual(before) && !crossesCrash && deliveries.addsNothing(repeat, before);
     }
 
     private boolean isUnusual(TracedMessage message) {
@@ -110,7 +194,8 @@ final class TraceRows {
     }
 
     private boolean isLate(TracedMessage message) {
-        return graph.nanos(arrival(message)) - graph.nanos(message.sent()) > LATE_NANOS;
+        return message.deliveries().stream().limit(1).anyMatch(deliveries::isSlow)
+                || lateArrivals(message).findAny().isPresent();
     }
 
     private boolean isInterleaved(TracedMessage request, TracedMessage reply) {
@@ -122,10 +207,14 @@ final class TraceRows {
 
     /** Returns the event that dates a row. A request to a store stands where the store applied it. */
     private int moment(int id) {
-        return graph.messageOf(id)
-                .filter(message -> Endpoints.isService(message.dest()))
-                .map(TraceRows::arrival)
-                .orElse(id);
+        if (!(graph.event(id) instanceof Event.Sent sent)) {
+            return id;
+        }
+        TracedMessage message = graph.message(sent.message());
+        if (message.deliveries().isEmpty()) {
+            return dropsInFlight.getOrDefault(message, id);
+        }
+        return Endpoints.isService(message.dest()) ? arrival(message) : id;
     }
 
     private static int arrival(TracedMessage message) {
@@ -137,14 +226,19 @@ final class TraceRows {
     /** @param firsts the first event of every row */
     private Row row(Cells cells, List<Integer> events, Set<Integer> firsts) {
         int first = events.getFirst();
-        String note = events.size() > 1
-                ? joined(repetition(cells, events), cells.note())
-                : graph.messageOf(first)
-                        .map(message -> joined(arrivalNote(message, firsts), cells.note() + replyTime(message, firsts)))
-                        .orElse(cells.note());
-        Integer mark = events.stream().filter(marks::contains).findFirst().orElse(null);
-        double millis = graph.nanos(moment(first)) / 1e6;
-        return new Row(new Line(time(moment(first)), millis, cells.who(), cells.what(), note, mark), events);
+        String note = cells.note();
+        if (events.size() > 1) {
+            note = joined(repetition(cells, events), note);
+        } else if (graph.event(first) instanceof Event.Sent sent) {
+            TracedMessage message = graph.message(sent.message());
+            note = joined(arrivalNote(message, firsts), note + replyTime(message, firsts));
+        }
+        Optional<Integer> mark =
+                events.stream().filter(id -> rankOf(id).isPresent()).findFirst();
+        int moment = moment(first);
+        var line =
+                new Line(time(moment), graph.nanos(moment) / 1e6, cells.who(), cells.what(), note, mark.orElse(null));
+        return new Row(line, events, moment, mark.flatMap(this::rankOf).orElse(Integer.MAX_VALUE));
     }
 
     private String repetition(Cells first, List<Integer> events) {
@@ -158,13 +252,15 @@ final class TraceRows {
         int arrival = arrival(message);
         boolean isOvertaken = sentBetween(moment(message.sent()), arrival, firsts)
                 .anyMatch(later -> later.dest().equals(message.dest()) && later.arrivesBefore(arrival));
-        if (message.fault().isPresent() || !isOvertaken && !isLate(message)) {
+        boolean outlastsFault = faults.inForceAt(message.sent()).anyMatch(span -> span.end() < arrival);
+        if (message.fault().isPresent() || !isOvertaken && !outlastsFault && !isLate(message)) {
             return "";
         }
         if (moment(message.sent()) == arrival) {
             return "sent " + graph.when(message.sent());
         }
-        return time(arrival).equals(time(message.sent())) ? "overtaken" : "arrives " + graph.when(arrival);
+        boolean seemsInstant = time(arrival).equals(time(message.sent()));
+        return seemsInstant && isOvertaken ? "overtaken" : "arrives " + graph.when(arrival);
     }
 
     /** Says when the reply was sent, if another client's request began before that. */
@@ -182,7 +278,7 @@ final class TraceRows {
     private Stream<TracedMessage> sentBetween(int after, int before, Set<Integer> among) {
         return IntStream.range(after + 1, before)
                 .boxed()
-                .filter(among::contains)
+                .filter(id -> among.contains(id) && graph.event(id) instanceof Event.Sent)
                 .flatMap(id -> graph.messageOf(id).stream());
     }
 
@@ -203,10 +299,20 @@ final class TraceRows {
                     case Event.Threw threw when threw.isStop() -> step(id, "is stopped by the simulator");
                     case Event.Threw threw -> step(id, "throws " + Phrases.exception(threw));
                     case Event.Ended _ -> step(id, "the task ends");
-                    case Event.Began began -> new Cells("", FaultPhrases.begin(began.act()), "");
-                    case Event.Over over -> new Cells("", FaultPhrases.end(over.act()), "");
+                    case Event.Received _ -> lateArrival(graph.taskOf(id).orElseThrow());
+                    case Event.Began _, Event.Over _ ->
+                        faults.at(id)
+                                .map(_ -> new Cells("", faults.describe(id), ""))
+                                .orElse(null);
                     default -> null;
                 });
+    }
+
+    private Cells lateArrival(TracedTask delivery) {
+        TracedMessage message = delivery.message().orElseThrow();
+        String verb = Deliveries.isCopy(delivery) ? "receives a copy of " : "receives ";
+        return new Cells(
+                message.dest(), verb + message.text(), "sent by " + message.src() + " " + graph.when(message.sent()));
     }
 
     private Cells step(int id, String what) {
@@ -217,11 +323,15 @@ final class TraceRows {
     }
 
     private String fate(TracedMessage message) {
-        if (message.drop().isPresent()) {
-            return FaultPhrases.dropNote(message.drop().get(), message);
+        Optional<String> drop = message.drop().map(act -> FaultPhrases.dropNote(act, message));
+        if (drop.isPresent() && message.deliveries().isEmpty()) {
+            return drop.get();
         }
         String reply = replyInRow(message).map(TraceRows::replyNote).orElse(isUnanswered(message) ? "no reply" : "");
-        return joined(message.fault().map(FaultPhrases::begin).orElse(""), reply);
+        String fault = drop.map(note -> "duplicated, one copy does not arrive (" + note + ")")
+                .or(() -> message.fault().map(FaultPhrases::begin))
+                .orElse("");
+        return joined(fault, reply);
     }
 
     /** A process may put a {@code msg_id} into a message that needs no reply, such as one that it forwards. */

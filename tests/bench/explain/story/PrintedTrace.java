@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
  * The trace of a printed explanation.
  *
  * @param output from the explanation's heading on
- * @param rows each with the line that continues it, if it has one
+ * @param rows each with the lines that continue it
  */
 public record PrintedTrace(String output, List<String> rows) {
     private static final int MAX_ROWS = 24;
     private static final Pattern ROW =
-            Pattern.compile("(?m)^(?:[> ] *(?:\\d+(?:\\.\\d)? m?s|at init)  .*(?:\n {14,}\\S.*)?|  Left out: .*)");
+            Pattern.compile("(?m)^(?:[> ] *(?:\\d+(?:\\.\\d)? m?s|at init)  .*(?:\n {14,}\\S.*)*|  Left out: .*)");
     private static final Pattern SUMMARY = Pattern.compile("shrunk to \\d+ nodes?([^)]*)\\)");
     private static final Pattern COUNT = Pattern.compile(", (\\d+) ([^,]+)");
     private static final Pattern SERVER_MESSAGE = Pattern.compile("#\\d+ n\\d+ -> (?!c\\d)\\S+ (\\w+).* is sent");

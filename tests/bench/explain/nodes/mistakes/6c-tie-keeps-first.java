@@ -1,0 +1,94 @@
+import com.fasterxml.jackson.annotation.JsonFormat;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import node.Node;
+import node.Request;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+
+final class Stage6c extends Node {
+    record Txn(List<Op> txn) implements Request<TxnOk> {}
+
+    record TxnOk(List<Op> txn) {}
+
+    /** A read or a write. On the wire: {@code ["r", key, null]} or {@code ["w", key, value]}. */
+    @JsonFormat(shape = JsonFormat.Shape.ARRAY)
+    record Op(String kind, JsonNode key, JsonNode value) {}
+
+    record Write(JsonNode key, JsonNode value, long time, String origin) {
+        boolean isNewerThan(Write other) {
+            if (time != other.time) {
+                return time > other.time;
+            }
+            return origin.compareTo(other.origin) > 0;
+        }
+    }
+
+    record Replicate(List<Write> writes) implements Request<ReplicateOk> {}
+
+    record ReplicateOk() {}
+
+    private static final Duration FLUSH_INTERVAL = Duration.ofMillis(100);
+
+    private final Map<JsonNode, Write> store = new HashMap<>();
+    private final Queue<Replicate> outbox = new ArrayDeque<>();
+    private long clock;
+
+    Stage6c() {
+        on(Txn.class, this::execute);
+        on(Replicate.class, request -> {
+            request.writes().forEach(this::install);
+            return new ReplicateOk();
+        });
+        every(FLUSH_INTERVAL, this::flush);
+    }
+
+    private TxnOk execute(Txn request) {
+        clock++;
+        var writes = new ArrayList<Write>();
+        var results = new ArrayList<Op>();
+        for (var op : request.txn()) {
+            if (op.kind().equals("r")) {
+                results.add(new Op("r", op.key(), read(op.key())));
+            } else {
+                var write = new Write(op.key(), op.value(), clock, id());
+                install(write);
+                writes.add(write);
+                results.add(op);
+            }
+        }
+        outbox.add(new Replicate(writes));
+        return new TxnOk(results);
+    }
+
+    private JsonNode read(JsonNode key) {
+        var write = store.get(key);
+        return write == null ? NullNode.instance : write.value();
+    }
+
+    private void install(Write write) {
+        clock = Math.max(clock, write.time());
+        var current = store.get(write.key());
+        if (current == null || write.isNewerThan(current)) {
+            store.put(write.key(), write);
+        }
+    }
+
+    private void flush() {
+        while (!outbox.isEmpty()) {
+            var message = outbox.remove();
+            for (var peer : peers()) {
+                go(() -> retry(() -> rpc(peer, message)));
+            }
+        }
+    }
+
+    void main() {
+        serve();
+    }
+}

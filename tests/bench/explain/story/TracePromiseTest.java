@@ -1,0 +1,139 @@
+package bench.explain.story;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import bench.check.CheckRequest;
+import bench.check.CheckResult;
+import bench.check.Checks;
+import bench.check.Explanations;
+import bench.check.Monitor;
+import bench.check.SeedChoice;
+import bench.check.StopRule;
+import bench.check.Subject;
+import bench.check.Target;
+import bench.explain.ExplanationText;
+import bench.explain.Investigation.Found;
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import gallery.Exhibit;
+import gallery.Gallery;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import testing.EditedSolution;
+import testing.FullRun;
+import testing.Matrix;
+import workshop.Setup;
+import workshop.exercise.Catalog;
+import workshop.exercise.Exercise;
+
+/** Every trace keeps the {@link TracePromise}. The nodes in {@code nodes/mistakes} are model-written. */
+@Tag("long")
+@Execution(ExecutionMode.CONCURRENT)
+class TracePromiseTest {
+    private static final Path ROOT = Path.of("");
+    private static final Path MISTAKES = Path.of("tests", "bench", "explain", "nodes", "mistakes");
+    private static final Catalog CATALOG = Catalog.read(ROOT);
+
+    @TempDir
+    private Path folder;
+
+    static List<Exhibit> exhibits() throws SourceProblem {
+        return Matrix.named(Gallery.exhibits(ROOT), "append-copies-overtake");
+    }
+
+    /** Some exhibits only get a warning or an obstacle, and so no trace. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("exhibits")
+    void inTheGallery(Exhibit exhibit) throws SourceProblem {
+        SeedChoice seeds = SeedChoice.range(1, exhibit.mostSeeds());
+        explain(CheckRequest.exactly(Subject.simulated(exhibit.file()), Exhibit.trials(exhibit.run()), seeds))
+                .ifPresent(TracePromise::assertKeptBy);
+    }
+
+    /** The gallery's other nodes have no header, so their options come from the cases of {@link BlameTest}. */
+    static List<BlameTest.Case> otherNodes() throws IOException, SourceProblem {
+        List<Path> exhibits = Gallery.exhibits(ROOT).stream().map(Exhibit::file).toList();
+        return BlameTest.cases().stream()
+                .filter(each -> each.node().startsWith(Gallery.nodes(ROOT)) && !exhibits.contains(each.node()))
+                .filter(each -> !each.options().matches(".*--(seed|stress).*"))
+                .toList();
+    }
+
+    @FullRun
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("otherNodes")
+    void inTheRestOfTheGallery(BlameTest.Case node) throws SourceProblem {
+        List<String> options = Stream.of(node.options().split(" +"))
+                .filter(word -> !word.isEmpty() && !word.equals("--strict"))
+                .toList();
+        explain(request(node.node(), options).with(SeedChoice.range(1, 100))).ifPresent(TracePromise::assertKeptBy);
+    }
+
+    static List<String> starters() {
+        return CATALOG.ids();
+    }
+
+    @FullRun
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("starters")
+    void forAStarter(String id) throws SourceProblem {
+        Exercise exercise = CATALOG.find(id).orElseThrow();
+        Path file = Setup.run(ROOT, folder).workspace().file(exercise);
+        CheckRequest request = request(file, exercise.options()).with(CheckRequest.Mode.EXERCISE);
+        explain(request).ifPresent(TracePromise::assertKeptBy);
+    }
+
+    static List<Path> mistakes() throws IOException {
+        try (Stream<Path> files = Files.list(MISTAKES)) {
+            return Matrix.named(files.sorted().toList(), ".*4-flush");
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakes")
+    void forAMistake(Path file) throws SourceProblem {
+        TracePromise.assertKeptBy(explain(request(file, List.of())).orElseThrow());
+    }
+
+    /** The last column is a row that the trace must have. */
+    @FullRun
+    @ParameterizedTest(name = "{0}: {2}")
+    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+        8b ; `acknowledge(sender, index);`           ; `acknowledge(sender, log.lastIndex());` ; `> .* acknowledge.*`
+        8b ; !log.matches(index, entry.term())       ; true                                    ; `> .*`
+        8b ; request.lastLogTerm() != log.lastTerm() ; request.lastLogIndex() < log.lastIndex() ; `> .*`
+        8c ; log.put(saved.index(),                  ; log.put(log.lastIndex() + 1,            ; .* restarts?
+        8d ; lastIncludedIndex > commitIndex         ; lastIncludedIndex >= log.firstIndex() - 1 ; `> .*`
+        9b ; && next.equals(configurationOf(next.shard())) ; ``                                ; `> .*`
+        """)
+    void forAMistakeInRaft(String stage, String right, String wrong, String row) throws IOException, SourceProblem {
+        Setup.run(ROOT, folder);
+        Path file = EditedSolution.of(stage).replacing(right, wrong).writeTo(folder);
+
+        Found found = explain(request(file, List.of())).orElseThrow();
+
+        TracePromise.assertKeptBy(found);
+        List<String> text = ExplanationText.of(found.explanation());
+        assertTrue(text.stream().anyMatch(line -> line.matches(row)), () -> String.join("\n", text));
+    }
+
+    private static CheckRequest request(Path file, List<String> options) throws SourceProblem {
+        return CheckRequest.of(Subject.simulated(Target.named(file.toString()), NodeSource.read(file)), options);
+    }
+
+    private static Optional<Found> explain(CheckRequest request) throws SourceProblem {
+        CheckResult result = Checks.run(request.strict().until(StopRule.When.RUN_FAILS));
+        return Explanations.of(result, Monitor.silent()).explanation();
+    }
+}
