@@ -64,7 +64,7 @@ final class Repeats {
             List<TracedMessage> group = latest.get(content);
             if (group == null
                     || !repeats.result(group.getLast()).equals(repeats.result(message))
-                    || repeats.needsOwnMark(message, group)
+                    || repeats.needsOwnRow(message)
                     || !doesTheSame.test(message, group.getLast())) {
                 group = new ArrayList<>();
                 groups.add(group);
@@ -75,11 +75,9 @@ final class Repeats {
         return groups;
     }
 
-    /** A mark must stand at the time of its message. Only a series of marked drops shares one. */
-    private boolean needsOwnMark(TracedMessage message, List<TracedMessage> group) {
-        boolean continuesDrops = message.deliveries().isEmpty()
-                && marks.contains(group.getFirst().sent());
-        return marks.contains(message.sent()) && !continuesDrops;
+    /** A mark must stand at the time of its message, unless that was dropped like the ones before it. */
+    private boolean needsOwnRow(TracedMessage message) {
+        return marks.contains(message.sent()) && !message.deliveries().isEmpty();
     }
 
     private void count(TracedMessage message) {

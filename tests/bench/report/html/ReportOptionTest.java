@@ -77,7 +77,7 @@ class ReportOptionTest {
         assertTrue(shrunk.at("/notes/0").asString().contains("shrunk to 2 nodes"), shrunk.get("notes")::toString);
         assertFalse(shrunk.at("/explanation/culprits").isEmpty());
         for (JsonNode moment : shrunk.at("/explanation/timeline")) {
-            boolean isMarked = !moment.get("what").asString().equals("the partition heals");
+            boolean isMarked = !moment.get("what").asString().contains("partition");
             assertEquals(isMarked, moment.get("event").asInt() != RunData.NONE, moment::toString);
         }
 
