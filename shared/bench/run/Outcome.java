@@ -74,6 +74,11 @@ public record Outcome(
         public long serverBytes() {
             return serverMessagesByType instanceof ServerMessages counted ? counted.bytes() : 0;
         }
+
+        /** Returns how many server messages went from one node to another, or 0 if the judge did not carry them. */
+        public long peerMessages() {
+            return serverMessagesByType instanceof ServerMessages counted ? counted.betweenPeers() : 0;
+        }
     }
 
     public Verdict verdict() {

@@ -54,13 +54,17 @@ final class SameFailure {
         return anomaly.equals("unavailable");
     }
 
-    /** Returns the size below which a cluster would fail for another reason. A crash of the only node loses all data. */
+    /**
+     * Returns the size below which a cluster could fail for another reason. A single node loses all data in a crash, and
+     * never receives the messages that it expects from its peers.
+     */
     int minNodes(Options options) {
         if (breaksStepRule()
                 || original.trial().stress().filter(Stress::requiresRecovery).isPresent()) {
             return MIN_CONSENSUS_NODES;
         }
-        return options.faults().contains(Fault.CRASH) ? 2 : 1;
+        boolean usesPeers = original.outcome().stats().peerMessages() > 0;
+        return usesPeers || options.faults().contains(Fault.CRASH) ? 2 : 1;
     }
 
     /** @param trace the candidate's events; null unless {@link #needsUndisturbedFailure} */

@@ -26,6 +26,7 @@ public final class Traffic {
     private long servers;
     private long serverBytes;
     private long services;
+    private long peers;
     private long lost;
     private boolean anyArrived;
 
@@ -44,7 +45,11 @@ public final class Traffic {
         sender.betweenServers++;
         var receiver = share(envelope.dest());
         receiver.betweenServers++;
-        if (sender.isService || receiver.isService) services++;
+        if (sender.isService || receiver.isService) {
+            services++;
+        } else if (sender != receiver) {
+            peers++;
+        }
     }
 
     private Share share(String id) {
@@ -104,6 +109,11 @@ public final class Traffic {
     /** Those between a node and a service. */
     public long services() {
         return services;
+    }
+
+    /** Returns how many messages went from one node to another. */
+    public long peers() {
+        return peers;
     }
 
     /** Messages with no client at either end that were lost, to whatever fault; a copy counts as one more. */

@@ -16,6 +16,7 @@ import bench.run.Verdict;
 import bench.shrink.Shrinker;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.workload.Options;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -111,6 +112,36 @@ class ShrinkerTest {
         var shrunk = new Shrinker(subject::run, type(original), original).shrink();
         assertEquals(Set.of(Fault.REORDERING), shrunk.trial().options().faults());
         assertTrue(shrunk.trial().script().orElseThrow().cues().size() <= 10);
+    }
+
+    @Test
+    void aNodeThatExchangesMessagesWithItsPeersKeepsOne() throws SourceProblem {
+        Subject lenient = subject(
+                "tests/bench/explain/nodes/log-no-lamport-step.java",
+                "-w kafka --node-count 2 --concurrency 2n --rate 20 --time-limit 1");
+        var subject = new Subject(lenient.nodes, lenient.trial.strict());
+        Failure original = subject.firstFailure();
+
+        Failure shrunk = new Shrinker(subject::run, type(original), original).shrink();
+
+        Options options = shrunk.trial().options();
+        assertEquals(2, options.nodeCount());
+        assertEquals(1, shrunk.trial().script().orElseThrow().cues().size());
+        Trial alone =
+                shrunk.trial().with(options.scaledTo(1, options.concurrency(), options.rate(), options.timeLimit()));
+        assertTrue(subject.run(alone, shrunk.seed(), null).failsFor(type(original)), "one node has the anomaly too");
+    }
+
+    @Test
+    void aNodeThatOnlyUsesAStoreNeedsNoPeer() throws SourceProblem {
+        Subject subject = subject(
+                "tests/gallery/nodes/4-tries-again.java",
+                "-w g-counter --node-count 3 --rate 100 --time-limit 10 --faults service-timeout");
+        Failure original = subject.firstFailure();
+
+        Failure shrunk = new Shrinker(subject::run, type(original), original).shrink();
+
+        assertEquals(1, shrunk.trial().options().nodeCount());
     }
 
     @Test
