@@ -69,7 +69,7 @@ class CounterNode extends Node {
         return sums.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    private void merge(String node, Slot slot) {
+    void merge(String node, Slot slot) {
         sums.merge(node, slot.sum(), Math::max);
     }
     // end::handlers[]
@@ -80,7 +80,7 @@ class CounterNode extends Node {
      * its reply was lost, or this node has restarted and {@code ownSlot} is out of date. The stored write ID tells
      * which.
      */
-    private void addToOwnSlot(long delta) {
+    void addToOwnSlot(long delta) {
         String writeId = uniqueId();
         while (!ownSlot.writeId().equals(writeId)) {
             var updated = new Slot(ownSlot.sum() + delta, writeId);

@@ -4,7 +4,7 @@
 //SOURCES ../../shared/node/*.java
 //MAIN SlowHubNode
 
-// idea: Star of 3d, with a batch every 800 ms at the hub
+// idea: Star of 3d, with a batch every 1,300 ms at the hub
 // source: 3d.java, with a longer interval
 // passes: 3e
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
@@ -20,7 +20,7 @@ import node.Node;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
-/** 3d.java with the hub's interval of 3e.java. The leaves still send each value at once. */
+/** 3d.java with a hub that waits as long as both timers of 3e.java. The leaves still send each value at once. */
 class SlowHubNode extends Node {
     record Topology() implements Request<TopologyOk> {}
 
@@ -61,7 +61,7 @@ class SlowHubNode extends Node {
     }
 
     Duration hubInterval() {
-        return Duration.ofMillis(800);
+        return Duration.ofMillis(1300);
     }
 
     /** Records a value and, if it is new, queues it for every neighbour except the one it came from. */

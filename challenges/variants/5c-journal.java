@@ -109,7 +109,7 @@ final class JournalNode extends KafkaNode {
     private void save() {
         var batch = new Sync(List.copyOf(unsavedAppends.values()), new TreeMap<>(unsavedCommits), clock);
         unsavedCommits.clear();
-        // Only the first save after a restart can lose its slot, to a late write from before the crash. It is empty.
+        // Only the first save after a restart can lose its key, to a write from before the crash. That save is empty.
         var saved = tryClaim(nextSlot, batch) ? batch : read(id(), nextSlot).orElseThrow();
         nextSlot++;
         unsavedAppends.headMap(batch.clock(), true).clear();

@@ -15,6 +15,6 @@ final class BroadcastColumns {
     static Experiments underLoad() throws SourceProblem {
         var run = new VariedRun("3e", "--rate 1000 --time-limit 8", SEEDS);
         Experiments.Measured busy = run.serverMessages("at ten times the rate", LADDER);
-        return new Experiments(Experiments.VERSION, Map.of("busy", busy), Map.of());
+        return new Experiments(Experiments.VERSION, Map.of("busy", busy), Map.of(), Map.of());
     }
 }

@@ -41,7 +41,7 @@ public final class Costs {
             case "3e experiments" -> write("3e", BroadcastColumns.underLoad());
             case "4 experiments" -> write("4", CounterColumns.all());
             case "5b experiments" -> write("5b", LogColumns.withACrashOrALongLog());
-            case "5c experiments" -> write("5c", LogColumns.withABacklog());
+            case "5c experiments" -> write("5c", LogColumns.withABacklogOrANodeDown());
             case "6c experiments" -> write("6c", TransactionColumns.all());
             default -> writeTable(stage, arguments);
         }

@@ -20,7 +20,8 @@ final class CounterColumns {
             "4-buckets-plain",
             "4-buckets-ask",
             "4-buckets-ask-cached",
-            "4-write-then-read");
+            "4-write-then-read",
+            "4-shared-key");
     private static final int NODES = 3;
     private static final int ADDS = 100;
     private static final int SEEDS = 10;
@@ -41,7 +42,7 @@ final class CounterColumns {
             current.put(variant, readsAreCurrent("variants/" + variant));
         }
         var guarantee = new Experiments.Guarantee("reads are current, without partitions", current);
-        return new Experiments(Experiments.VERSION, Map.of(), Map.of("current", guarantee));
+        return new Experiments(Experiments.VERSION, Map.of(), Map.of("current", guarantee), Map.of());
     }
 
     private static boolean readsAreCurrent(String design) throws SourceProblem {

@@ -15,7 +15,7 @@ import score.Figure;
 import score.Samples;
 import sim.Cluster;
 
-/** Measures what the official runs of 5b and 5c lack: a crash, and long logs. The chapters describe the methods. */
+/** Measures what the official runs of 5b and 5c lack: crashes, long logs and contention. The chapters describe the methods. */
 final class LogColumns {
     private static final List<String> DESIGNS = List.of(
             "5c-slots", "5c-end-hints", "5c-commit-hints", "5c-cached-messages", "5c-batched-reads", "5c-cached-log");
@@ -25,6 +25,9 @@ final class LogColumns {
 
     /** The simulated network gets faster with use, which would favour a design that sends more to fill the log. */
     private static final int WARM_UP_POLLS = 25_000;
+
+    private static final String CONTENTION =
+            "--key-count 1 --concurrency 16 --max-writes-per-key 200 --latency 5 --time-limit 3";
 
     private static final int LOGS = 100;
     private static final int SEEDS = 3;
@@ -49,7 +52,17 @@ final class LogColumns {
             shares.put(design.replace("variants/", ""), new Samples(Map.of(Figure.MISSING.key(), percent)));
         }
         var lost = new Experiments.Measured("logs lost when n0 crashes (%)", Figure.MISSING, shares);
-        return new Experiments(Experiments.VERSION, new TreeMap<>(Map.of("lost", lost, "long", longLog())), Map.of());
+        var figures = new TreeMap<>(Map.of("lost", lost, "long", longLog()));
+        figures.putAll(contended("5b"));
+        return new Experiments(Experiments.VERSION, figures, Map.of(), Map.of());
+    }
+
+    private static Map<String, Experiments.Measured> contended(String design) throws SourceProblem {
+        var run = new VariedRun("5c", CONTENTION, SEEDS);
+        String condition = "with 16 clients on one log";
+        return Map.of(
+                "contended-servers", run.measure(Figure.SERVERS, condition, List.of(design)),
+                "contended-ops", run.measure(Figure.OPS, condition, List.of(design)));
     }
 
     private static Experiments.Measured longLog() throws SourceProblem {
@@ -87,11 +100,17 @@ final class LogColumns {
         return 100.0 * lost / LOGS;
     }
 
-    private static List<List<Long>> pollAtN1(Cluster<Node> cluster, String key, long offset) {
+    static List<List<Long>> pollAtN1(Cluster<Node> cluster, String key, long offset) {
         return cluster.client("n1").call(new Poll(Map.of(key, offset))).msgs().getOrDefault(key, List.of());
     }
 
-    static Experiments withABacklog() throws SourceProblem {
+    static Experiments withABacklogOrANodeDown() throws SourceProblem {
+        var figures = new TreeMap<>(contended("variants/5c-cached-log"));
+        figures.put("backlog", backlog());
+        return new Experiments(Experiments.VERSION, figures, Map.of(), Map.of("down", LogOutage.observe()));
+    }
+
+    private static Experiments.Measured backlog() throws SourceProblem {
         var waits = new TreeMap<String, Samples>();
         for (String design : DESIGNS) {
             var nodes = Costs.load("variants/" + design);
@@ -101,8 +120,7 @@ final class LogColumns {
                     .toList();
             waits.put(design, new Samples(Map.of(Figure.WAIT.key(), millis)));
         }
-        var backlog = new Experiments.Measured("wait of a consumer with a backlog (ms)", Figure.WAIT, waits);
-        return new Experiments(Experiments.VERSION, Map.of("backlog", backlog), Map.of());
+        return new Experiments.Measured("wait of a consumer with a backlog (ms)", Figure.WAIT, waits);
     }
 
     /** Returns how long a consumer on n1 waits in all for a log that was written through n0. */

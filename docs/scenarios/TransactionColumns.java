@@ -5,6 +5,7 @@ import bench.run.Verdict;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import score.Entrant;
 import score.Experiments;
@@ -38,7 +39,7 @@ final class TransactionColumns {
         var guarantees = new TreeMap<String, Experiments.Guarantee>();
         guarantees.put("causal-2", new Experiments.Guarantee("causal on two nodes", causalOnTwo));
         guarantees.put("causal-3", new Experiments.Guarantee("causal on three nodes", causalOnThree));
-        return new Experiments(Experiments.VERSION, costs, guarantees);
+        return new Experiments(Experiments.VERSION, costs, guarantees, Map.of());
     }
 
     private static boolean isCausal(String design, int nodes) throws SourceProblem {

@@ -40,7 +40,7 @@ final class TwoWaits implements Scenario {
                 .firstAttempt(6, "The values wait at the hub, but their six messages are already spent.")
                 .solution(2, "n1's timer fires, and the values share one message and one acknowledgement.");
 
-        narration.step("The hub's timer fires at 800 ms, and later a client reads from n2.");
+        narration.step("The hub's timer fires, and later a client reads from n2.");
         cluster.runFor(ofSeconds(1));
         narration.observe(broadcasts.read("n2")).both(List.of(7, 8, 9), "One batch has brought n2 all three values.");
         narration

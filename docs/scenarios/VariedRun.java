@@ -25,12 +25,16 @@ record VariedRun(String stage, String options, int seeds) {
 
     /** @param condition the end of the column's heading */
     Experiments.Measured serverMessages(String condition, List<String> designs) throws SourceProblem {
-        String key = Figure.SERVERS.key();
+        return measure(Figure.SERVERS, condition, designs);
+    }
+
+    Experiments.Measured measure(Figure figure, String condition, List<String> designs) throws SourceProblem {
+        String key = figure.key();
         var byDesign = new TreeMap<String, Samples>();
         for (String design : designs) {
             List<Double> bySeed = Samples.of(check(design).measured()).byKey().get(key);
             byDesign.put(design.replace("variants/", ""), new Samples(Map.of(key, bySeed)));
         }
-        return new Experiments.Measured(Figure.SERVERS.label() + ", " + condition, Figure.SERVERS, byDesign);
+        return new Experiments.Measured(figure.label() + ", " + condition, figure, byDesign);
     }
 }

@@ -71,6 +71,16 @@ record FigureColumn(
         return yesOrNo(key, guarantee.heading(), score -> scores.resultOf(score, key, guarantee.byDesign()));
     }
 
+    private static FigureColumn ofObservation(String key, Experiments.Observation observation, StageScores scores) {
+        Function<Score, Bar> content = score -> Bar.ofWords(scores.resultOf(score, key, observation.byDesign()));
+        return new FigureColumn(
+                key,
+                BarTable.Column.withoutLimit(observation.heading()),
+                Optional.empty(),
+                content,
+                (score, _) -> content.apply(score));
+    }
+
     private static FigureColumn yesOrNo(String key, String heading, Function<Score, Boolean> holds) {
         return ranked(
                 key, heading, score -> Bar.ofWords(holds.apply(score) ? "yes" : "no"), Comparator.comparing(holds));
@@ -105,6 +115,7 @@ record FigureColumn(
                 .forEach(column -> columns.put(column.key, column));
         scores.experiments().figures().forEach((key, each) -> columns.put(key, ofExperiment(key, each, scores)));
         scores.experiments().guarantees().forEach((key, each) -> columns.put(key, ofGuarantee(key, each, scores)));
+        scores.experiments().observations().forEach((key, each) -> columns.put(key, ofObservation(key, each, scores)));
         return columns;
     }
 

@@ -18,13 +18,14 @@ import score.ChapterHeader;
  * A metrics table of a chapter: one of its {@linkplain Ladder ladders}, or the comparison of the solution with the other
  * programs that {@code :compare:} lists, whose name is {@code compare}. Each has a {@link Finding}.
  * {@code :columns:} names the {@linkplain FigureColumn columns}. In {@code :compare:}, a stage with the same run, such
- * as {@code 5b}, stands for its solution.
+ * as {@code 5b}, stands for its solution. If all designs of the comparison are correct, {@code :instead-of-verdict:} can
+ * name a more telling first column.
  *
  * <p>An attribute such as {@code :wrong-in-turn: half a transaction} says what is wrong with that design, where its score
  * has no anomaly, or another one than the chapter teaches. {@code score} reads it, so measure the stage after a change.
  * The same goes for {@code :seeds: 20}, which asks for more seeds where a table says "no clear change".
  *
- * @param columns the verdict first
+ * @param columns the verdict first, or what replaces it
  */
 record FigureTable(
         Path root,
@@ -59,8 +60,13 @@ record FigureTable(
     private static FigureTable of(Path root, StageScores measured, String chapter, String name, List<Row> rows) {
         List<FigureColumn> listed = FigureColumn.listedIn("columns-" + name, measured, chapter)
                 .orElseGet(() -> FigureColumn.of(measured, chapter));
+        List<FigureColumn> first = List.of(FigureColumn.VERDICT);
+        if (name.equals(COMPARISON) && rows.stream().allMatch(row -> row.score.isCorrect())) {
+            first = FigureColumn.listedIn("instead-of-verdict", measured, chapter)
+                    .orElse(first);
+        }
         List<FigureColumn> columns =
-                Stream.concat(Stream.of(FigureColumn.VERDICT), listed.stream()).toList();
+                Stream.concat(first.stream(), listed.stream()).toList();
         return new FigureTable(root, measured, new ChapterHeader(chapter), name, columns, rows);
     }
 

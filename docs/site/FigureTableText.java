@@ -147,7 +147,7 @@ final class FigureTableText {
             classes.add("measured");
             Element track = cell.appendElement("span").addClass("track");
             track.appendElement("span").addClass("length").attr("style", "width: " + percent(column, bar.length()));
-            head.limit()
+            bars.drawnLimit(column)
                     .ifPresent(limit -> track.appendElement("span")
                             .addClass("limit")
                             .attr("style", "left: " + percent(column, limit)));

@@ -71,9 +71,16 @@ public record StageScores(String stage, String arguments, double bound, List<Sco
         }
     }
 
+    private String fileName(Score score) {
+        if (Score.isOtherStage(score.name())) {
+            return score.name();
+        }
+        return score.isAnswer() ? stage : stage + "-" + score.name();
+    }
+
     /** @throws BrokenBook if the design took no part in this experiment */
     <T> T resultOf(Score score, String experiment, Map<String, T> byDesign) {
-        T result = byDesign.get(score.isAnswer() ? stage : stage + "-" + score.name());
+        T result = byDesign.get(fileName(score));
         if (result == null) {
             throw new BrokenBook(List.of(Experiments.file(stage) + ": " + experiment + " has no result for "
                     + score.name() + ". Add it to the experiment, and run ./jbang book --measure " + stage + "."));

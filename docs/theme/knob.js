@@ -52,6 +52,9 @@
   /** The edges of a plot's bars, within a picture of 200 by 112. */
   const PLOT = { left: 36, right: 196, top: 14, bottom: 82 };
 
+  /** A limit further above the highest bar would shrink the bars to slivers, so it stays off the axis. */
+  const MAX_LIMIT_RATIO = 4;
+
   /**
    * @param {string} tag
    * @param {Record<string, string | number>} attributes
@@ -147,7 +150,9 @@
     plot(column, selected) {
       const { left, right, top, bottom } = PLOT;
       const limit = this.limits[column];
-      const highest = Math.ceil(Math.max(1, limit, ...this.runs.map(run => Number(run.figures[column]))));
+      const largest = Math.max(...this.runs.map(run => Number(run.figures[column])));
+      const drawnLimit = limit <= MAX_LIMIT_RATIO * largest ? limit : 0;
+      const highest = Math.ceil(Math.max(1, drawnLimit, largest));
       const pitch = (right - left) / this.runsOfDesign().length;
       /** @param {number} value */
       const yOf = value => bottom - (bottom - top) * value / highest;
@@ -167,10 +172,13 @@
           plot.append(shape("text", { x: x + pitch / 2, y: bottom + 12, "text-anchor": "middle" }, run.millis));
         }
       });
-      if (limit > 0) {
+      if (drawnLimit > 0) {
         plot.append(
           shape("path", { class: "limit", d: `M${left} ${yOf(limit)}H${right}` }),
           shape("text", { class: "limit", x: left + 4, y: yOf(limit) - 4 }, `limit ${limit}`));
+      } else if (limit > 0) {
+        const corner = { class: "limit", x: right, y: top - 2, "text-anchor": "end" };
+        plot.append(shape("text", corner, `limit ${limit}, off the scale`));
       }
       return plot;
     }

@@ -114,7 +114,7 @@ public final class BarPicture {
             int y = middle() - BAR_HEIGHT / 2;
             long length = (long) Math.ceil(track * table.share(column, bar.length()));
             box(svg, "bar " + bar.role(), start, y, length, BAR_HEIGHT);
-            table.columns().get(column).limit().ifPresent(limit -> {
+            table.drawnLimit(column).ifPresent(limit -> {
                 long x = start + Math.round(track * table.share(column, limit));
                 stroke("limit", x, y - BAR_HEIGHT / 2, x, y + BAR_HEIGHT + BAR_HEIGHT / 2);
             });

@@ -7,6 +7,12 @@ import java.util.stream.DoubleStream;
 
 /** Designs and their figures, ready to be drawn: a chapter's ladder or comparison, or a learner's versions. */
 public record BarTable(List<Column> columns, List<Line> lines) {
+    /** The sliders of {@code docs/theme/knob.js} use the same ratio. */
+    private static final double MAX_LIMIT_RATIO = 4;
+
+    /** The bar of "never" stands for at least this time, so that a delay of a millisecond looks like nothing beside it. */
+    private static final double SHORTEST_NEVER_MILLIS = 1000;
+
     /** @param limit what the stage's task allows */
     public record Column(String heading, OptionalDouble limit) {
         /** Returns the column of a figure in a run with these limits. */
@@ -49,13 +55,26 @@ public record BarTable(List<Column> columns, List<Line> lines) {
 
     /** Returns the share of a column's width that a length takes. Each column starts at 0, and is linear. */
     public double share(int column, double length) {
-        DoubleStream lengths =
-                lines.stream().mapToDouble(line -> line.bars.get(column).length());
-        double longest = DoubleStream.concat(lengths, columns.get(column).limit.stream())
-                .filter(Double::isFinite)
-                .max()
-                .orElse(0);
-        return length == 0 ? 0 : Math.min(1, length / longest);
+        double width = Math.max(longestFiniteBar(column), drawnLimit(column).orElse(0));
+        if (lengths(column).anyMatch(Double::isInfinite)) {
+            width = Math.max(2 * width, SHORTEST_NEVER_MILLIS);
+        }
+        return length == 0 ? 0 : Math.min(1, length / width);
+    }
+
+    /** Returns the column's limit, unless that is so far above the bars that it would shrink them to slivers. */
+    public OptionalDouble drawnLimit(int column) {
+        return columns.get(column).limit.stream()
+                .filter(limit -> limit <= MAX_LIMIT_RATIO * longestFiniteBar(column))
+                .findFirst();
+    }
+
+    private double longestFiniteBar(int column) {
+        return lengths(column).filter(Double::isFinite).max().orElse(0);
+    }
+
+    private DoubleStream lengths(int column) {
+        return lines.stream().mapToDouble(line -> line.bars.get(column).length());
     }
 
     public boolean hasBars(int column) {

@@ -90,6 +90,22 @@ class LadderTableTest {
         assertContains(broken.getMessage(), "a different run");
     }
 
+    @Test
+    void aComparisonOfCorrectDesignsCanReplaceItsVerdicts() throws IOException {
+        String comparison = LADDER + """
+            :compare: two-words
+            :instead-of-verdict: lines
+            :finding-compare: It sends more.
+            :facts-compare: two-words servers worse
+
+            // book:begin ../docs/measured/score/1.json
+            // book:end
+            """;
+
+        assertContains(
+                table(comparison), "|design |lines of code |server messages", "|design |verdict |server messages");
+    }
+
     @ParameterizedTest
     @CsvSource({
         ":step-other: Shuffle, '', say in :step-other: what that design changes in two-words",

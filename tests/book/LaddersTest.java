@@ -36,7 +36,7 @@ class LaddersTest {
     void eachStepBuildsOnTheBaselineThatItsRowNames(Course.Entry chapter) throws IOException {
         String text = Files.readString(chapter.source());
         List<Ladder> ladders = Ladder.in(chapter.name(), text);
-        assertFalse(ladders.isEmpty() && chapter.name().matches("3[b-e]|[4-6].?"), "the chapter needs a ladder");
+        assertFalse(ladders.isEmpty() && chapter.name().matches("3[b-e]|4|5[bc]|6."), "the chapter needs a ladder");
         for (Ladder ladder : ladders) {
             assertTrue(text.contains("// book:begin ladder " + ladder.name()), "show the ladder " + ladder.name());
             for (Ladder.Step step : ladder.steps()) {

@@ -187,13 +187,22 @@ final class BroadcastClaimsTest extends BroadcastExperiments {
         assertEquals(Set.of(), readAfterALeafCrashes(partitioned));
     }
 
-    @Claim(page = "challenges/3e.adoc", says = "a hub that waits the whole 1,300 ms achieves too")
+    @Claim(page = "challenges/3e.adoc", says = "no lower than with a hub that waits the whole 1,300 ms")
     void givingTheHubAllTheTimeSavesNothing() throws Exception {
         var node = forStage("3e", copyOf("challenges/3d.java").replacing("ofMillis(330)", "ofMillis(1300)"));
         String busy = "--rate 1000 --time-limit 8 --nemesis= --seed 1";
         assertEquals(1.3, check(node, "--nemesis= --seed 1").serverMessagesPerOperation(), 0.1);
         assertEquals(1, check(node, busy).serverMessagesPerOperation(), 0.1);
         assertBetween(0.1, 0.2, check("3e", busy).serverMessagesPerOperation());
+    }
+
+    @Claim(page = "challenges/3e.adoc", says = "`./jbang book --knob 3e solution 1100` sends fewer still")
+    void theSolutionGainsMoreFromALongerWait() throws Exception {
+        var hubAlone = copyOf("challenges/variants/3e-slow-hub.java").replacing("ofMillis(1300)", "ofMillis(1600)");
+        var both = copyOf("challenges/3e.java").replacing("ofMillis(800)", "ofMillis(1100)");
+        String options = "--nemesis= --seed 1";
+        assertTrue(check(both, options).passes().serverMessagesPerOperation()
+                < check(hubAlone, options).passes().serverMessagesPerOperation());
     }
 
     @Claim(page = "challenges/3e.adoc", says = "the nodes send fewer messages per second but more per operation")

@@ -190,6 +190,22 @@ final class CounterClaimsTest extends Experiments {
         assertBetween(2000, 2100, caching.elapsed().minus(start).toMillis());
     }
 
+    @Claim(page = PAGE, says = "With a shared key, an add must read first, and start again")
+    void onlyAnOwnKeyMakesAnAddOneRequest() {
+        assertEquals(List.of("cas", "cas", "cas"), requestsOfThreeAdds(start(3, "4")));
+        List<String> shared = requestsOfThreeAdds(start(3, "4-shared-key"));
+        assertEquals("read", shared.getFirst());
+        assertTrue(shared.stream().filter("cas"::equals).count() > 3, shared::toString);
+    }
+
+    /** Each node gets an add at the same moment, before its first refresh. */
+    private static List<String> requestsOfThreeAdds(Cluster<Node> cluster) {
+        var requests = cluster.network().delay(sent -> sent.dest().equals(Kv.SEQ), Duration.ofMillis(5));
+        cluster.nodeIds().forEach(node -> cluster.client(node).send(new Add(1)));
+        cluster.runFor(Duration.ofMillis(200));
+        return requests.matched().stream().map(SentMessage::type).toList();
+    }
+
     @Claim(page = PAGE, says = "so an idle cluster is silent")
     void theHardenedCounterFallsSilent() {
         var cluster = start(3, "4-hardened");

@@ -38,14 +38,15 @@ abstract class Experiments {
     @TempDir
     private Path folder;
 
-    /** The headers of the copies name the kernel by a relative path. */
+    /** The headers of the copies name the kernel and the stores' client by relative paths. */
     @BeforeEach
     void copyTheKernel() throws IOException {
-        Path kernel = Path.of("shared", "node");
-        Files.createDirectories(folder.resolve(kernel));
-        try (var files = Files.newDirectoryStream(kernel)) {
-            for (Path file : files) {
-                Files.copy(file, folder.resolve(file));
+        for (Path part : List.of(Path.of("shared", "node"), Path.of("shared", "kv"))) {
+            Files.createDirectories(folder.resolve(part));
+            try (var files = Files.newDirectoryStream(part)) {
+                for (Path file : files) {
+                    Files.copy(file, folder.resolve(file));
+                }
             }
         }
     }

@@ -1,14 +1,18 @@
 package claims;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import node.Node;
+import org.opentest4j.AssertionFailedError;
 import sim.Cluster;
 import sim.HeldMessages;
 import sim.PendingReply;
+import testing.EditedSolution;
 
 /** What chapter 5c's journal guarantees, and the lines that it needs for that. */
 final class JournalClaimsTest extends LogExperiments {
@@ -51,18 +55,18 @@ final class JournalClaimsTest extends LogExperiments {
 
     /** n0 has offsets 2 and 4, and n1 is still saving offset 3. */
     private static List<Long> pollDuringASave(Cluster<Node> cluster) {
-        holdASaveOfN1(cluster);
+        holdASaveOfN1(cluster, 7);
         sendMany(cluster, "n0", 2);
         cluster.runFor(A_MOMENT);
         return poll(cluster, "n0", 0);
     }
 
-    /** Sends 7 to n1, and holds its write to the journal. */
-    private static HeldMessages holdASaveOfN1(Cluster<Node> cluster) {
+    /** Sends the message to n1, and holds its write to the journal. */
+    private static HeldMessages holdASaveOfN1(Cluster<Node> cluster, long msg) {
         cluster.runFor(A_MOMENT);
         var write = cluster.network()
-                .hold(sent -> sent.message().body().at("/to/appends/0/msg").asLong(0) == 7);
-        cluster.client("n1").send(new Send(KEY, 7));
+                .hold(sent -> sent.message().body().at("/to/appends/0/msg").asLong(0) == msg);
+        cluster.client("n1").send(new Send(KEY, msg));
         cluster.runUntil(() -> !write.messages().isEmpty(), A_WHILE);
         return write;
     }
@@ -95,30 +99,45 @@ final class JournalClaimsTest extends LogExperiments {
         assertEquals(List.of(7L), poll(cluster, "n0", 0));
     }
 
-    @Claim(page = PAGE, says = "must not slip a message in below a new promise")
+    @Claim(page = PAGE, says = "its last line fails with `[10, 15, 20]`")
     void theFenceShutsOutALateWrite() throws Exception {
-        var unfenced = copyOf(FILE).replacing("save(); //", "//");
-        assertEquals(List.of(0L, 7L, 1L), logAfterALateWrite(start(2, unfenced)));
-        assertEquals(List.of(0L, 1L), logAfterALateWrite(start(2, JOURNAL)));
+        assertALateWriteStaysOut(start(2, JOURNAL));
+
+        var unfenced = start(2, withoutTheFence());
+        var failure = assertThrows(AssertionFailedError.class, () -> assertALateWriteStaysOut(unfenced));
+        assertEquals(List.of(10L, 15L, 20L), failure.getActual().getEphemeralValue());
     }
 
-    private static List<Long> logAfterALateWrite(Cluster<Node> cluster) {
-        var write = holdASaveOfN1(cluster);
+    private static void assertALateWriteStaysOut(Cluster<Node> cluster) {
+        HeldMessages write = holdASaveOfN1(cluster, 15); // offset 3
         cluster.restart("n1");
-        sendMany(cluster, "n0", 2);
-        cluster.runFor(A_WHILE);
-        assertEquals(List.of(0L, 1L), poll(cluster, "n0", 0));
+        assertEquals(2, send(cluster, "n0", 10));
+        assertEquals(4, send(cluster, "n0", 20));
+        cluster.runFor(A_WHILE); // n1 promises time 2.
+        assertEquals(List.of(10L, 20L), poll(cluster, "n0", 0));
+
         write.release();
         cluster.runFor(A_MOMENT);
-        restartAll(cluster);
+        restartAll(cluster); // The nodes replay the journals.
         cluster.runFor(A_WHILE);
-        return poll(cluster, "n0", 0);
+        assertEquals(List.of(10L, 20L), poll(cluster, "n0", 0));
+    }
+
+    @Claim(page = PAGE, says = "a node that lacks the fence still passes 20 seeds of crashes and delays")
+    void randomRunsMissTheFence() throws Exception {
+        String options = "--rate 100 --time-limit 8 --nemesis-interval 1 --seeds 20 --strict";
+        check(withoutTheFence(), options + " --faults crash,power-loss,reordering,spike")
+                .passes();
+    }
+
+    private static EditedSolution withoutTheFence() throws SourceProblem {
+        return copyOf(FILE).replacing("save(); //", "//");
     }
 
     @Claim(page = PAGE, says = "Either it arrives first, and the node adopts it")
     void aLateWriteThatBeatsTheFenceIsKept() {
         var cluster = start(2, JOURNAL);
-        var write = holdASaveOfN1(cluster);
+        var write = holdASaveOfN1(cluster, 7);
         var fence = cluster.network()
                 .hold(ofType("cas")
                         .and(sent -> sent.message().body().at("/to/appends").isEmpty()));

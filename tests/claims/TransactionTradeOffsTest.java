@@ -258,6 +258,13 @@ final class TransactionTradeOffsTest extends TransactionExperiments {
         check(node, options + " --consistency-models read-atomic").failsWith("fractured-read");
     }
 
+    @Claim(page = "challenges/6c.adoc", says = "The command reports that level as violated too, but for the cycles")
+    void theReplayNamesBothMistakes() {
+        String options = "--consistency-models read-atomic --time-limit 5 --nemesis-interval 1 --seed 1";
+        check(variant("6c-write-by-write"), options)
+                .failsWith("read-committed is violated", "G0", "observed-transaction-vanishes");
+    }
+
     @Claim(page = "challenges/6c.adoc", says = "Each meets the official rules, but the judge warns about it")
     void designsThatDivergeStillPass() {
         check(variant("6c-nothing-shared"), SHORT_PARTITIONS).warnsOf("nothing-shared");

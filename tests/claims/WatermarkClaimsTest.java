@@ -72,6 +72,29 @@ final class WatermarkClaimsTest extends LogExperiments {
         cluster.nodeIds().forEach(node -> assertEquals(List.of(7L, 7L, 7L), poll(cluster, node, 0)));
     }
 
+    @Claim(page = PAGE, says = "Its polls have a watermark too, so they also wait for any node that is down")
+    void theMajorityAcknowledgesSendsThatNoPollShowsYet() {
+        var cluster = start(3, "5c-majority");
+        cluster.runFor(A_WHILE);
+        cluster.crash("n2");
+        send(cluster, "n0", 7);
+        cluster.runFor(A_WHILE);
+        assertEquals(List.of(), poll(cluster, "n0", 0));
+        assertEquals(List.of(), poll(cluster, "n1", 0));
+        cluster.restart("n2");
+        cluster.runFor(A_WHILE.multipliedBy(2));
+        assertEquals(List.of(7L), poll(cluster, "n1", 0));
+    }
+
+    @Claim(page = PAGE, says = "a poll leaves out the keys of an owner that it cannot reach")
+    void theOwnersLagDuringAPartition() {
+        var cluster = start(2, "5b");
+        send(cluster, "n1", 7);
+        assertEquals(List.of(7L), poll(cluster, "n1", 0));
+        cluster.network().isolate("n0");
+        assertEquals(List.of(), poll(cluster, "n1", 0));
+    }
+
     @Claim(page = PAGE, says = "the restarted node never gets the old messages back")
     void aRestartLosesTheWholeCopy() {
         assertEquals(List.of(3L), afterARestart("5c"));

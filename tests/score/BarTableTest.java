@@ -13,6 +13,9 @@ import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +104,32 @@ final class BarTableTest {
         assertEquals(0.5, limited.share(0, 15));
         assertEquals(1, free.share(0, 15));
         assertEquals(1, free.share(0, Double.POSITIVE_INFINITY));
+    }
+
+    @Test
+    void aLimitFarAboveTheBarsStaysOffTheAxis() {
+        BarTable table = column(new BarTable.Column("messages", OptionalDouble.of(20)), 2.4, 1.2);
+
+        assertEquals(OptionalDouble.empty(), table.drawnLimit(0));
+        assertEquals(0.5, table.share(0, 1.2));
+    }
+
+    @Test
+    void neverIsMuchLongerThanAnyDelay() {
+        var lag = BarTable.Column.withoutLimit("lag");
+        double never = Double.POSITIVE_INFINITY;
+
+        assertEquals(0.001, column(lag, 1, never).share(0, 1));
+        assertEquals(0.5, column(lag, 20_000, never).share(0, 20_000));
+        assertEquals(1, column(lag, 20_000, never).share(0, never));
+    }
+
+    private static BarTable column(BarTable.Column head, double... lengths) {
+        List<BarTable.Line> lines = DoubleStream.of(lengths)
+                .mapToObj(length -> List.of(new Bar("", length, Optional.empty(), "", false)))
+                .map(bars -> new BarTable.Line("a", "", Branch.alone("a"), BarTable.Mark.NONE, false, bars))
+                .toList();
+        return new BarTable(List.of(head), lines);
     }
 
     @Test
