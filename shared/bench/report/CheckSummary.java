@@ -120,10 +120,14 @@ public record CheckSummary(
         return vacuous.isEmpty() ? null : vacuous.getFirst().opinion().vacuous();
     }
 
-    /** A seed that fails in one trial has shown something, so it does not count as vacuous in another. */
+    /**
+     * A seed that fails in one trial has shown something, so it does not count as vacuous in another. Beside a failure,
+     * the runs that load left undecided would only suggest that the machine is to blame.
+     */
     private static List<Outcome> vacuous(CheckResult result) {
         Set<Long> failing = result.runs().filter(Run::failed).map(Run::seed).collect(Collectors.toSet());
         return result.runs()
+                .filter(run -> failing.isEmpty() || !run.wasCrowdedOut())
                 .sorted(Comparator.comparing(run -> !run.isUndecided()))
                 .map(Run::outcome)
                 .filter(outcome -> outcome.verdict() == Verdict.VACUOUS && !failing.contains(outcome.seed()))

@@ -243,7 +243,10 @@ class BusyMachineTest {
         String late = "late answer, busy machine";
         var program = new Scripted(Map.of(1L, late, 2L, late, 3L, "lost, busy machine"), 0);
 
-        assertEquals("fail", program.check().verdict());
+        CheckSummary summary = program.check();
+
+        assertEquals("fail", summary.verdict());
+        assertEquals(0, summary.vacuousSeeds());
         assertEquals(List.of(1L, 2L, 3L, 1L, 3L), officialRuns(program));
     }
 
