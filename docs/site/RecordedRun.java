@@ -5,16 +5,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The messages, state changes and faults in the data of an HTML report, whose format is {@code RunData}. Times are in
+ * The messages and faults in the data of an HTML report, whose format is {@code RunData}. Times are in
  * milliseconds, and an {@code event} is an index into the report's events.
  */
-public record RecordedRun(List<Message> messages, List<Change> changes, List<Fault> faults) {
+public record RecordedRun(List<Message> messages, List<Fault> faults) {
     public enum Fate {
         IN_FLIGHT,
         DELIVERED,
@@ -47,9 +46,6 @@ public record RecordedRun(List<Message> messages, List<Change> changes, List<Fau
         }
     }
 
-    /** @param value empty if the field is a collection, or has lost its value */
-    public record Change(int event, double time, String node, String field, Optional<String> value) {}
-
     /**
      * @param kind its name in {@code --faults}
      * @param cuts for each receiver, the senders that cannot reach it
@@ -65,7 +61,7 @@ public record RecordedRun(List<Message> messages, List<Change> changes, List<Fau
     }
 
     public static RecordedRun of(JsonNode report) {
-        var run = new RecordedRun(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        var run = new RecordedRun(new ArrayList<>(), new ArrayList<>());
         var faultBegins = new HashMap<Integer, Double>();
         for (int index = 0; index < report.get("events").size(); index++) {
             var event = new Event(report, index);
@@ -74,7 +70,6 @@ public record RecordedRun(List<Message> messages, List<Change> changes, List<Fau
                 case "SEND" -> run.messages.add(event.message());
                 case "RECEIVE" -> run.end(subject, event.time(), Fate.DELIVERED);
                 case "DROP" -> run.end(subject, event.time(), Fate.LOST);
-                case "CHANGE" -> run.changes.add(event.change());
                 case "FAULT_BEGIN" -> faultBegins.put(subject, event.time());
                 case "FAULT_END" -> run.faults.add(event.fault(faultBegins.getOrDefault(subject, 0d)));
                 default -> {} // No picture shows the others.
@@ -87,9 +82,9 @@ public record RecordedRun(List<Message> messages, List<Change> changes, List<Fau
         messages.set(message, messages.get(message).ending(time, fate));
     }
 
-    Stream<Message> repliesTo(Message request) {
+    Optional<Message> replyTo(Message request) {
         int index = messages.indexOf(request);
-        return messages.stream().filter(message -> message.request == index);
+        return messages.stream().filter(message -> message.request == index).findFirst();
     }
 
     static boolean isClient(String name) {
@@ -97,7 +92,7 @@ public record RecordedRun(List<Message> messages, List<Change> changes, List<Fau
     }
 
     /** Decodes one event, which the report stores as {@code [kind, microseconds, endpoint, subject, place]}. */
-    record Event(JsonNode report, int index) {
+    private record Event(JsonNode report, int index) {
         String kind() {
             return text("kinds", column(0));
         }
@@ -120,13 +115,6 @@ public record RecordedRun(List<Message> messages, List<Change> changes, List<Fau
             ObjectNode body = JsonMapper.shared().readValue(text("texts", row.get(3)), ObjectNode.class);
             int request = row.get(4).intValue();
             return new Message(index, endpoint(), name(row.get(1)), body, request, time(), time(), Fate.IN_FLIGHT);
-        }
-
-        /** A change is {@code [field, before, value, edit]}. */
-        private Change change() {
-            JsonNode row = report.get("changes").get(subject());
-            Optional<String> value = Optional.ofNullable(text("texts", row.get(2)));
-            return new Change(index, time(), endpoint(), text("texts", row.get(0)), value);
         }
 
         private Fault fault(double begin) {

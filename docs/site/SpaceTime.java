@@ -1,201 +1,151 @@
 package site;
 
+import static site.DiagramRows.SAME_MILLIS;
 import static site.RecordedRun.isClient;
 
-import java.awt.geom.Rectangle2D;
+import bench.explain.Shortening;
+import bench.explain.graph.Endpoints;
+import bench.support.WordWrap;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Entities;
-import site.RecordedRun.Change;
+import site.DiagramRows.Emphasis;
+import site.DiagramRows.Row;
 import site.RecordedRun.Fault;
 import site.RecordedRun.Message;
-import site.TextLayout.Place;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A shrunk run as a space-time diagram (Lamport, 1978): a line a process, time runs down, a message is an arrow from when it set
- * out to when it arrived. Distances in time are not to scale: between two moments is room for their labels, and a little more
- * where more time passes. What the story calls the cause is highlighted.
+ * Draws the trace of an explanation as a space-time diagram (Lamport, 1978). Time runs down, and each row gets its own
+ * strip, so no two labels collide. An arrow slopes down past whatever its receiver did before the message arrived.
  */
 public final class SpaceTime {
-    private static final int LEFT = 78;
-    private static final int TOP = 46;
-    private static final int FIRST_PROCESS = LEFT + 30;
-    private static final int PAGE_WIDTH = 960; // the book's column; a wider diagram would be scaled down
-    private static final int MIN_LANE = 168;
-    private static final int MAX_LANE = 320;
-    private static final int MIN_MARGIN = 40;
-    private static final int PADDING = 9; // between a text and the line of a process
-    private static final int BASELINE = 11; // below the top of a line of text
-    private static final double ROW = 27;
-    private static final int WIDEST = 30;
+    /** Narrow enough to read on a phone. */
+    private static final int WIDTH = 460;
+
+    private static final int LEFT = 56;
+    private static final int TOP = 30;
+    private static final int LANE_MARGIN = 28;
+    private static final int PADDING = 8;
+    private static final int LINE_HEIGHT = 14;
+
+    /** The average in a wide sans-serif font. The reader's own font is unknown. */
+    private static final double CHARACTER_WIDTH = 6.6;
+
+    private static final String CLIENTS = "clients";
+
+    /** A row in its place. Its arrow or dot is at {@code y}, and its label has these lines. */
+    private record Strip(Row row, double top, double y, List<LabelLine> label) {}
+
+    private record LabelLine(String text, String note) {
+        int length() {
+            return (text + " " + note).strip().length();
+        }
+    }
 
     private final JsonNode report;
-    private final FailureExcerpt excerpt;
-    private final List<Message> messages;
-    private final List<Change> changes;
-    private final List<Fault> spells;
-    private final List<String> processes;
-    private final double lane; // the distance between two neighboring processes
-    private final Map<Double, Double> ys = new TreeMap<>();
+    private final RecordedRun run;
+    private final List<String> lanes;
+    private final List<Strip> strips = new ArrayList<>();
     private final StringBuilder svg = new StringBuilder();
+    private double bottom = TOP + PADDING;
 
     /** @param report the data of the HTML report of an explained failure */
     public SpaceTime(JsonNode report) {
         this.report = report;
-        this.excerpt = new FailureExcerpt(report);
-        this.messages = excerpt.messages();
-        this.changes = excerpt.changes();
-        this.spells = excerpt.faults();
-        this.processes = processes();
-        this.lane = laneWidth();
-        place();
+        this.run = RecordedRun.of(report);
+        List<Row> rows = DiagramRows.of(report, run);
+        this.lanes = rows.stream()
+                .flatMap(row -> Stream.concat(Stream.of(row.actor()), row.message().map(Message::to).stream()))
+                .filter(name -> !name.isEmpty())
+                .sorted(Comparator.comparing(Endpoints::isService).thenComparing(Comparator.naturalOrder()))
+                .map(SpaceTime::laneOf)
+                .distinct()
+                .toList();
+        rows.forEach(this::place);
     }
 
-    /** Nodes by their numbers, stores after them, and each client beside the node that it asks. */
-    private List<String> processes() {
-        var all = new TreeSet<String>();
-        for (var message : messages) all.addAll(List.of(message.from(), message.to()));
-        changes.forEach(change -> all.add(change.node()));
-        all.addAll(excerpt.nodes());
-        var servers = all.stream().filter(name -> !isClient(name)).toList();
-        var order = new ArrayList<String>();
-        for (var server : servers) {
-            boolean isLast = server.equals(servers.getLast()) && servers.size() > 1;
-            if (isLast) order.add(server);
-            for (var message : messages)
-                if (isClient(message.from()) && message.to().equals(server) && !order.contains(message.from()))
-                    order.add(message.from());
-            if (!isLast) order.add(server);
+    private static String laneOf(String endpoint) {
+        return isClient(endpoint) ? CLIENTS : endpoint;
+    }
+
+    private double x(String endpoint) {
+        double spacing = (WIDTH - LEFT - 2.0 * LANE_MARGIN) / Math.max(1, lanes.size() - 1);
+        return LEFT + LANE_MARGIN + spacing * lanes.indexOf(laneOf(endpoint));
+    }
+
+    /** A message's label stands above its arrow, and any other label beside its moment. */
+    private void place(Row row) {
+        List<LabelLine> label = label(row);
+        double height = LINE_HEIGHT * label.size();
+        boolean isMessage = row.message().isPresent();
+        strips.add(new Strip(row, bottom, bottom + (isMessage ? height + 3 : LINE_HEIGHT / 2.0), label));
+        bottom += height + (isMessage ? 11 : 6) + (row.reply().isPresent() ? 7 : 0);
+    }
+
+    /** Only an unmarked row is shortened. */
+    private List<LabelLine> label(Row row) {
+        int columns = (int) (roomFor(row) / CHARACTER_WIDTH);
+        int longest = row.emphasis() == Emphasis.UNMARKED ? columns * 7 / 4 : Integer.MAX_VALUE;
+        String why = report.at("/explanation/why").stringValue();
+        String client = row.message()
+                .flatMap(message -> Stream.of(message.from(), message.to())
+                        .filter(RecordedRun::isClient)
+                        .findFirst())
+                .map(name -> (name.equals(row.actor()) ? "" : "to ") + name + ": ")
+                .orElse("");
+        // The spaces let a record wrap between its fields.
+        String text = client + Shortening.of(row.text(), longest, why).replace(",\"", ", \"");
+        String note = Shortening.of(row.note(), longest, why);
+        var whole = new LabelLine(text, note);
+        if (whole.length() < columns) {
+            return List.of(whole);
         }
-        all.stream().filter(name -> !order.contains(name)).forEach(order::add);
-        return order;
+        var wrap = new WordWrap(columns);
+        return Stream.concat(
+                        wrap.rows(text, 0).stream().map(line -> new LabelLine(line, "")),
+                        wrap.rows(note, 0).stream().map(line -> new LabelLine("", line)))
+                .filter(line -> line.length() > 0)
+                .toList();
     }
 
-    /** Returns the width that the longest text needs, as far as the page allows. */
-    private double laneWidth() {
-        Stream<Double> labels = messages.stream().map(message -> roomFor(content(message)) / lanesCrossed(message));
-        Stream<Double> notes =
-                changes.stream().map(change -> roomFor(Label.change(excerpt.describe(change), Integer.MAX_VALUE)));
-        double needed = Stream.concat(labels, notes).reduce(0d, Math::max);
-        double available = (double) (PAGE_WIDTH - FIRST_PROCESS - MIN_MARGIN) / Math.max(1, processes.size() - 1);
-        return Math.max(MIN_LANE, Math.min(Math.ceil(needed), Math.min(MAX_LANE, available)));
+    private static boolean isStep(Row row) {
+        return row.message().isEmpty() && !row.actor().isEmpty();
     }
 
-    private int lanesCrossed(Message message) {
-        return Math.max(1, Math.abs(processes.indexOf(message.to()) - processes.indexOf(message.from())));
-    }
-
-    private static double roomFor(String text) {
-        return TextLayout.width(text) + 2 * PADDING;
-    }
-
-    private int charactersIn(int lanes) {
-        return (int) ((lanes * lane - 2 * PADDING) / TextLayout.CHARACTER_WIDTH);
-    }
-
-    /** Returns the message's content without the logs that have no new entries. */
-    private static String content(Message message) {
-        return message.content().replaceAll("\\w+: \\[\\](, )?", "");
-    }
-
-    private String note(Change change) {
-        return Label.change(excerpt.describe(change), charactersIn(1));
-    }
-
-    /** Returns the extra height needed above and below a moment that has several notes. */
-    private double roomForNotes(double moment) {
-        long notes = changes.stream().filter(change -> change.time() == moment).count();
-        return TextLayout.LINE_HEIGHT * Math.max(0, notes - 1);
-    }
-
-    /** Gives every moment its place on the page. */
-    private void place() {
-        var moments = new TreeSet<Double>();
-        for (var message : messages) {
-            moments.add(message.departure());
-            moments.add(message.end());
+    private double roomFor(Row row) {
+        if (isStep(row)) {
+            return Math.max(x(row.actor()) - LEFT, WIDTH - x(row.actor())) - PADDING;
         }
-        changes.forEach(change -> moments.add(change.time()));
-        double first = moments.isEmpty() ? 0 : moments.first();
-        double last = moments.isEmpty() ? 0 : moments.last();
-        for (var spell : spells) {
-            if (spell.begin() > first && spell.begin() < last) moments.add(spell.begin());
-            if (spell.end() > first && spell.end() < last) moments.add(spell.end());
-        }
-        double y = TOP + ROW;
-        double before = first;
-        for (double moment : moments) {
-            double passed = moment - before;
-            if (moment > first) y += passed == 0 ? 0 : ROW + Math.min(40, 9 * Math.log10(1 + passed));
-            y += roomForNotes(moment);
-            ys.put(moment, y);
-            y += roomForNotes(moment);
-            before = moment;
-        }
-    }
-
-    private double x(String process) {
-        return FIRST_PROCESS + lane * processes.indexOf(process);
-    }
-
-    private double y(double moment) {
-        var exact = ys.get(moment);
-        if (exact != null) return exact;
-        double below = TOP + 4;
-        for (var each : ys.entrySet()) if (each.getKey() <= moment) below = each.getValue();
-        return below;
-    }
-
-    /** The right margin takes the last process's notes and the names of faults, as far as the page allows. */
-    private double width() {
-        Stream<String> notes = changes.stream()
-                .filter(change -> change.node().equals(processes.getLast()))
-                .map(this::note);
-        double needed = Stream.concat(notes, spells.stream().map(SpaceTime::name))
-                .map(SpaceTime::roomFor)
-                .reduce(0d, Math::max);
-        double last = processes.isEmpty() ? FIRST_PROCESS : x(processes.getLast());
-        return last + Math.max(MIN_MARGIN, Math.min(Math.ceil(needed), PAGE_WIDTH - last));
-    }
-
-    private double height() {
-        return ys.keySet().stream()
-                        .mapToDouble(moment -> y(moment) + roomForNotes(moment))
-                        .max()
-                        .orElse(TOP)
-                + 34;
+        return WIDTH - LEFT - PADDING;
     }
 
     public String svg() {
-        var title = report.get("subject").stringValue() + ": "
-                + report.at("/explanation/anomaly").stringValue();
+        Optional<String> leftOut = report.at("/explanation/timeline")
+                .valueStream()
+                .filter(line -> !line.hasNonNull("timeMs"))
+                .map(line -> line.get("what").stringValue().replaceFirst("\\. .*", "."))
+                .findFirst();
         add(
-                "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"spacetime\" role=\"img\" viewBox=\"0 0 %.0f %.0f\""
-                        + " width=\"%.0f\" height=\"%.0f\">\n<title>%s</title>\n<desc>%s</desc>\n",
-                width(),
-                height(),
-                width(),
-                height(),
-                text(title),
-                text(report.at("/explanation/why").stringValue()));
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"spacetime\" role=\"img\" viewBox=\"0 0 %1$d %2$.0f\""
+                        + " width=\"%1$d\" height=\"%2$.0f\">\n<title>%3$s: %4$s</title>\n<desc>%5$s</desc>\n",
+                WIDTH,
+                bottom + PADDING + (leftOut.isPresent() ? LINE_HEIGHT : 0),
+                Entities.escape(report.get("subject").stringValue()),
+                Entities.escape(report.at("/explanation/anomaly").stringValue()),
+                Entities.escape(report.at("/explanation/why").stringValue()));
         add("<rect class=\"paper\" width=\"100%%\" height=\"100%%\"/>\n");
-        spells.forEach(this::spell);
-        for (var process : processes) life(process);
-        times();
-        var layout = new TextLayout(new Rectangle2D.Double(LEFT, TOP - 8, width() - LEFT, height() - TOP + 8));
-        messages.forEach(message -> arrow(message, layout));
-        messages.forEach(message -> label(message, layout));
-        spells.forEach(spell -> label(spell, layout));
-        notes(layout);
+        run.faults().forEach(this::drawBand);
+        lanes.forEach(this::drawLane);
+        strips.forEach(this::drawEvent);
+        strips.forEach(this::drawLabel);
+        leftOut.ifPresent(text -> add(
+                "<text class=\"note\" x=\"%d\" y=\"%.1f\">%s</text>\n",
+                LEFT, bottom + LINE_HEIGHT, Entities.escape(text)));
         add("</svg>\n");
         return svg.toString();
     }
@@ -204,180 +154,109 @@ public final class SpaceTime {
         svg.append(String.format(Locale.ROOT, format, values));
     }
 
-    private static String text(String words) {
-        return Entities.escape(words);
+    private Optional<Strip> faultRowAt(double millis) {
+        return strips.stream()
+                .filter(strip ->
+                        strip.row().actor().isEmpty() && Math.abs(strip.row().millis() - millis) <= SAME_MILLIS)
+                .findFirst();
     }
 
-    private void spell(Fault spell) {
-        double begin = Math.max(TOP, y(spell.begin()));
-        add(
-                "<rect class=\"cut\" x=\"%d\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"/>\n",
-                LEFT, begin, width() - LEFT, Math.max(6, y(spell.end()) - begin));
+    private void drawBand(Fault fault) {
+        double end = faultRowAt(fault.end()).map(Strip::top).orElse(bottom) - 2;
+        faultRowAt(fault.begin())
+                .map(begin -> begin.top() - 2)
+                .ifPresent(top -> add(
+                        "<rect class=\"cut\" x=\"%d\" y=\"%.1f\" width=\"%d\" height=\"%.1f\"/>\n",
+                        LEFT, top, WIDTH - LEFT, Math.max(0, end - top)));
     }
 
-    private static String name(Fault spell) {
-        return spell.description().length() <= WIDEST
-                ? spell.description()
-                : spell.description().replaceFirst("[:,].*", "");
-    }
-
-    /** Writes the fault's name in a corner of its band. */
-    private void label(Fault spell, TextLayout layout) {
-        double width = TextLayout.width(name(spell));
-        double begin = Math.max(TOP, y(spell.begin()));
-        double lastLine = Math.max(begin + 6, y(spell.end())) - TextLayout.LINE_HEIGHT - 4;
-        var corners = new ArrayList<Place>();
-        for (double top : List.of(lastLine, begin + 4)) {
-            for (double left : List.of(width() - PADDING - width, (double) FIRST_PROCESS + PADDING)) {
-                corners.add(Place.upright(left, top, width, TextLayout.LINE_HEIGHT));
-            }
-        }
-        Rectangle2D box = layout.choose(corners).box();
-        add(
-                "<text class=\"label fault\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"end\">%s</text>\n",
-                box.getMaxX(), box.getMinY() + BASELINE, text(name(spell)));
-    }
-
-    private void life(String process) {
-        add(
-                "<line class=\"life\" x1=\"%1$.1f\" y1=\"%2$d\" x2=\"%1$.1f\" y2=\"%3$.1f\"/>\n",
-                x(process), TOP - 8, height() - 12);
+    private void drawLane(String lane) {
+        add("<line class=\"life\" x1=\"%1$.1f\" y1=\"%2$d\" x2=\"%1$.1f\" y2=\"%3$.1f\"/>\n", x(lane), TOP - 4, bottom);
         add(
                 "<text class=\"name%s\" x=\"%.1f\" y=\"%d\">%s</text>\n",
-                isClient(process) ? " client" : "", x(process), TOP - 18, text(process));
+                lane.equals(CLIENTS) ? " client" : "", x(lane), TOP - 12, Entities.escape(lane));
     }
 
-    private void times() {
-        double before = Double.NaN;
-        double lastY = -100;
-        for (var moment : ys.entrySet()) {
-            double passed = moment.getKey() - before;
-            if (passed > 50)
-                add(
-                        "<text class=\"gap\" x=\"%d\" y=\"%.1f\">⋮</text>\n",
-                        LEFT - 22, (lastY + moment.getValue()) / 2 + 4);
+    private void drawEvent(Strip strip) {
+        Row row = strip.row();
+        add("<text class=\"time\" x=\"%d\" y=\"%.1f\">%s</text>\n", LEFT - 5, strip.y() + 4, row.time());
+        if (isStep(row)) {
             add(
-                    "<text class=\"time\" x=\"%d\" y=\"%.1f\">%s</text>\n",
-                    LEFT - 8, moment.getValue() + 4, time(moment.getKey()));
-            before = moment.getKey();
-            lastY = moment.getValue();
-        }
-    }
-
-    private static String time(double millis) {
-        return millis < 10_000
-                ? String.format(Locale.ROOT, millis < 100 ? "%.1f ms" : "%.0f ms", millis)
-                : String.format(Locale.ROOT, "%.3f s", millis / 1000);
-    }
-
-    /** How far to the right it comes: one that is lost does not come all the way. */
-    private double reach(Message message) {
-        return (message.isLost() ? 0.78 : 1) * (x(message.to()) - x(message.from()));
-    }
-
-    private void arrow(Message message, TextLayout layout) {
-        double x1 = x(message.from());
-        double y1 = y(message.departure());
-        double x2 = x1 + reach(message);
-        double y2 = y(message.end());
-        layout.avoidArrow(x1, y1, x2, y2);
-        var kind = message.isLost() ? "lost" : excerpt.isCulprit(message.event()) ? "cause" : "";
-        add("<line class=\"arrow %s\" x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>\n", kind, x1, y1, x2, y2);
-        if (message.isLost()) cross(x2, y2);
-        else head(x1, y1, x2, y2, kind.equals("cause"));
-    }
-
-    private void head(double x1, double y1, double x2, double y2, boolean isCause) {
-        double length = Math.hypot(x2 - x1, y2 - y1);
-        double dx = (x2 - x1) / length;
-        double dy = (y2 - y1) / length;
-        add(
-                "<path class=\"head%s\" d=\"M%.1f %.1f L%.1f %.1f L%.1f %.1f Z\"/>\n",
-                isCause ? " fault" : "",
-                x2,
-                y2,
-                x2 - 9 * dx + 4 * dy,
-                y2 - 9 * dy - 4 * dx,
-                x2 - 9 * dx - 4 * dy,
-                y2 - 9 * dy + 4 * dx);
-    }
-
-    private void cross(double x, double y) {
-        add("<path class=\"arrow cause\" d=\"M%.1f %.1f l10 10 m0 -10 l-10 10\"/>\n", x - 5, y - 5);
-    }
-
-    /** Writes the content along its arrow: in the middle if there is room, or else nearer to one end. */
-    private void label(Message message, TextLayout layout) {
-        String label = Label.cut(content(message), charactersIn(lanesCrossed(message)));
-        double width = TextLayout.width(label);
-        double from = x(message.from());
-        double to = x(message.to());
-        double slope = (y(message.end()) - y(message.departure())) / reach(message);
-        double radians = Math.atan(slope);
-        double slack = Math.max(0, (Math.abs(to - from) - width * Math.cos(radians)) / 2 - PADDING);
-        double above = -TextLayout.LINE_HEIGHT - 2;
-        double below = 3;
-        var places = new ArrayList<Place>();
-        for (double shift : List.of(0d, -0.5, 0.5, -1d, 1d)) {
-            double x = (from + to) / 2 + shift * slack;
-            double y = y(message.departure()) + slope * (x - from);
-            for (double top : isBelowAnother(message) ? List.of(below, above) : List.of(above, below)) {
-                var box = new Rectangle2D.Double(-width / 2, top, width, TextLayout.LINE_HEIGHT);
-                places.add(new Place(x, y, radians, box));
+                    "<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\"/>\n",
+                    color(row.emphasis()), x(row.actor()), strip.y());
+        } else if (row.message().isPresent()) {
+            Message message = row.message().get();
+            double from = x(message.from());
+            double to = x(message.to());
+            if (message.isLost()) {
+                drawLoss(from, from + 0.8 * (to - from), strip.y());
+            } else {
+                drawArrow(from, strip.y(), to, arrivalY(strip), row.emphasis());
             }
+            row.reply().ifPresent(emphasis -> drawArrow(to, strip.y() + 7, from, strip.y() + 7, emphasis));
         }
-        Place place = layout.choose(places);
+    }
+
+    /** Returns the height at which a message arrives: below every row of its receiver that comes before that. */
+    private double arrivalY(Strip sent) {
+        Message message = sent.row().message().orElseThrow();
+        List<Strip> later = strips.subList(strips.indexOf(sent) + 1, strips.size());
+        boolean isPassed = later.stream()
+                .map(Strip::row)
+                .anyMatch(row -> row.millis() < message.end() - SAME_MILLIS && row.concerns(message.to()));
+        if (!isPassed || isClient(message.to()) || sent.row().reply().isPresent()) {
+            return sent.y();
+        }
+        return later.stream()
+                .filter(strip -> strip.row().millis() >= message.end() - SAME_MILLIS)
+                .findFirst()
+                .map(next -> next.row().actor().equals(message.to()) ? next.y() - 3 : next.top() - 2)
+                .orElse(bottom);
+    }
+
+    private void drawArrow(double x1, double y1, double x2, double y2, Emphasis emphasis) {
+        String kind = emphasis == Emphasis.CULPRIT ? "cause" : color(emphasis);
+        add("<line class=\"arrow %s\" x1=\"%.1f\" y1=\"%.1f\" x2=\"%.1f\" y2=\"%.1f\"/>\n", kind, x1, y1, x2, y2);
         add(
-                "<text class=\"label middle%s\" transform=\"translate(%.1f %.1f) rotate(%.1f)\" y=\"%.0f\">%s</text>\n",
-                excerpt.isCulprit(message.event()) || message.isLost() ? " fault" : "",
-                place.x(),
-                place.y(),
-                Math.toDegrees(radians),
-                place.box().getMinY() + BASELINE,
-                text(label));
+                "<path class=\"%s\" d=\"M0 0 l-9 3.5 v-7 Z\" transform=\"translate(%.1f %.1f) rotate(%.1f)\"/>\n",
+                color(emphasis), x2, y2, Math.toDegrees(Math.atan2(y2 - y1, x2 - x1)));
     }
 
-    /** Whether it meets another one between the same two processes, and is the lower one halfway. */
-    private boolean isBelowAnother(Message message) {
-        return messages.stream()
-                .anyMatch(other -> Set.of(other.from(), other.to()).equals(Set.of(message.from(), message.to()))
-                        && other.departure() <= message.end()
-                        && message.departure() <= other.end()
-                        && y(other.departure()) + y(other.end()) < y(message.departure()) + y(message.end()));
+    private void drawLoss(double x1, double x2, double y) {
+        add("<line class=\"arrow lost\" x1=\"%1$.1f\" y1=\"%3$.1f\" x2=\"%2$.1f\" y2=\"%3$.1f\"/>\n", x1, x2, y);
+        add("<path class=\"arrow cause\" d=\"M%.1f %.1f l8 8 m0 -8 l-8 8\"/>\n", x2 - 4, y - 4);
     }
 
-    /** What changes where a message arrives, or a node acts by itself. */
-    private void notes(TextLayout layout) {
-        record Event(String node, double time) {}
-        Map<Event, List<Change>> byEvent = changes.stream()
-                .collect(Collectors.groupingBy(
-                        change -> new Event(change.node(), change.time()), LinkedHashMap::new, Collectors.toList()));
-        byEvent.forEach((event, together) -> notes(together, x(event.node()), y(event.time()), layout));
+    private static String color(Emphasis emphasis) {
+        return switch (emphasis) {
+            case UNMARKED -> "note";
+            case MARKED -> "marked";
+            case CULPRIT -> "fault";
+        };
     }
 
-    /** Writes the changes of one event as a block beside its dot, on whichever side has room. */
-    private void notes(List<Change> together, double x, double y, TextLayout layout) {
-        double width = together.stream().map(this::note).map(TextLayout::width).reduce(0d, Math::max);
-        double height = TextLayout.LINE_HEIGHT * together.size();
-        var places = new ArrayList<Place>();
-        for (double top : List.of(y - height / 2, y + 3, y - height - 3, y + 17, y - height - 17)) {
-            places.add(Place.upright(x + PADDING, top, width, height));
-            places.add(Place.upright(x - PADDING - width, top, width, height));
-        }
-        Rectangle2D box = layout.choose(places).box();
-        boolean isRight = box.getMinX() > x;
-        boolean hasCulprit = together.stream().anyMatch(change -> excerpt.isCulprit(change.event()));
-        add("<circle class=\"dot%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"3.5\"/>\n", hasCulprit ? " fault" : "", x, y);
-        double baseline = box.getMinY() + BASELINE;
-        for (Change change : together) {
+    /** A label begins beside its actor's lane and runs towards the receiver, or towards the side that has room. */
+    private void drawLabel(Strip strip) {
+        Row row = strip.row();
+        double width = CHARACTER_WIDTH
+                * strip.label().stream().mapToInt(LabelLine::length).max().orElse(0);
+        double lane = row.actor().isEmpty() ? WIDTH : x(row.actor());
+        boolean runsLeft = row.message().map(message -> x(message.to()) < lane).orElse(lane + PADDING + width > WIDTH);
+        double anchor = runsLeft ? Math.max(lane - PADDING, LEFT + width) : Math.min(lane + PADDING, WIDTH - width);
+        String textColor = row.actor().isEmpty() ? "fault" : color(row.emphasis());
+        String noteColor = row.message().filter(Message::isLost).isPresent()
+                ? "fault"
+                : color(row.reply().orElse(row.emphasis()));
+        double baseline = strip.top() + 11;
+        for (LabelLine line : strip.label()) {
             add(
-                    "<text class=\"label %s\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>\n",
-                    excerpt.isCulprit(change.event()) ? "fault" : "note",
-                    isRight ? box.getMinX() : box.getMaxX(),
-                    baseline,
-                    isRight ? "start" : "end",
-                    text(note(change)));
-            baseline += TextLayout.LINE_HEIGHT;
+                    "<text class=\"label %s\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s",
+                    textColor, anchor, baseline, runsLeft ? "end" : "start", Entities.escape(line.text()));
+            if (!line.note().isEmpty()) {
+                add(" <tspan class=\"result %s\" dx=\"4\">%s</tspan>", noteColor, Entities.escape(line.note()));
+            }
+            add("</text>\n");
+            baseline += LINE_HEIGHT;
         }
     }
 }

@@ -166,7 +166,6 @@ class KnobTest {
                         sent(720, "n1", "n2", "heartbeat", 2),
                         sent(890, "n0", "n1", "request_vote", 7),
                         sent(905, "n1", "n0", "request_vote_reply", 7)),
-                List.of(),
                 List.of(new Fault("", "partition", Json.MAPPER.readTree(cuts.replace('\'', '"')), 500, 800)));
         Leadership leadership = Leadership.in(run).orElseThrow();
         assertEquals(120 + (720 - 500) + (905 - 900), leadership.leaderlessMillis());

@@ -2,6 +2,7 @@ package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,9 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import site.Recipe;
 import site.SpaceTime;
 import tools.jackson.databind.JsonNode;
 
@@ -27,54 +31,61 @@ class SpaceTimeTest {
         return draw(report).select(selector).eachText();
     }
 
+    private static double number(Element element, String attribute) {
+        return Double.parseDouble(element.attr(attribute));
+    }
+
     @Test
-    void thePictureHasWhatTheStoryTells() {
+    void aPartitionIsABandAndADropIsACross() {
         Document picture = draw(report("3c-flood-once"));
-        assertEquals(List.of("n0", "n1"), picture.select(".name:not(.client)").eachText());
-        assertEquals(
-                List.of("broadcast 702", "deliver 702", "broadcast_ok", "read", "read_ok []"),
-                picture.select(".middle").eachText());
+        assertEquals(List.of("clients", "n0", "n1"), picture.select(".name").eachText());
         for (String shape : List.of("line.lost", "line.cause", "rect.cut")) {
             assertEquals(1, picture.select(shape).size(), shape);
         }
-        for (Element arrow : picture.select("line.arrow")) {
-            assertTrue(Double.parseDouble(arrow.attr("y2")) > Double.parseDouble(arrow.attr("y1")), "time runs down");
+    }
+
+    /** Labels are wrapped, so this ignores white space. */
+    @ParameterizedTest
+    @MethodSource("book.MeasuredTest#failures")
+    void eachRowIsDrawnAndNoMarkedRowIsCut(Recipe recipe) {
+        JsonNode report = Json.MAPPER.readTree(recipe.file(".json"));
+        String labels = String.join("", texts(report, ".label")).replace(" ", "");
+        for (JsonNode row : report.at("/explanation/timeline")) {
+            String what = row.get("what").stringValue().replace(" ", "");
+            String expected = row.get("event").intValue() >= 0 ? what : what.substring(0, Math.min(what.length(), 10));
+            assertTrue(!row.hasNonNull("timeMs") || labels.contains(expected), () -> row + " in " + labels);
         }
     }
 
-    /** The explanation mentions only a poll and the send of value 702. */
     @Test
-    void eachValueCanBeFollowedBackToItsWriter() {
-        JsonNode report = report("5b-offsets-replicated");
-        assertEquals(
-                List.of("send key 9, msg 701", "send key 9, msg 702", "send key 9, msg 703"),
-                texts(report, ".middle:contains(send key)"));
-        assertEquals(3, texts(report, ".middle:contains(send_ok)").size());
+    void thePictureOfAStaleCounterShowsTheCounter() {
+        String labels = String.join(" ", texts(report("5c-trusted-counter"), ".label"));
+        assertContains(labels, "0 → 1", "1 → 2", "[0 701] [1 702]");
     }
 
     /** The same field changes twice, and only the second change is wrong. */
     @Test
     void onlyCulpritsAreHighlighted() {
-        assertEquals(List.of("txn_ok [r 5 702]", "store[5]: 701 → 702"), texts(report("6b-in-place"), "text.fault"));
+        assertEquals(
+                List.of("store[5]: 701 → 702", "n1 replies [r 5 702]"),
+                texts(report("6b-in-place"), "text.fault, tspan.fault"));
     }
 
+    /** The message with 701 is sent before n0 stores 702, and arrives after that. */
     @Test
-    void anOverwrittenValueIsShownWithTheMessageThatBroughtIt() {
-        JsonNode report = report("4-adds-twice");
-        report.withArray("/explanation/timeline").removeAll();
-        assertEquals(List.of("apply 10", "read_ok 20"), texts(report, ".middle"));
-    }
-
-    @Test
-    void longNotesKeepTheirValues() {
-        assertEquals(List.of("store[3] becomes {key:3,value:701,…"), texts(report("6b"), "text:contains(store)"));
+    void anArrowEndsWhereItsMessageArrived() {
+        Document picture = draw(report("6b-in-place"));
+        double lane = number(picture.expectFirst(".name:contains(n0)"), "x");
+        double ownWrite = number(picture.expectFirst("circle[cx=" + lane + "]"), "cy");
+        assertTrue(picture.select("line.arrow[x2=" + lane + "]").stream()
+                .anyMatch(arrow -> number(arrow, "y1") < ownWrite && ownWrite < number(arrow, "y2")));
     }
 
     @Test
     void aFailureWithoutMessagesShowsItsNodes() {
         JsonNode report = Json.MAPPER.readTree("""
-            {"subject": "x.java", "kinds": ["THROW"], "endpoints": [{"name": "n1"}], "events": [[0, 150, 0, 0, -1]],
-             "explanation": {"anomaly": "node failure", "why": "", "timeline": [{"event": 0, "what": "throws"}]}}
+            {"subject": "x.java", "events": [], "explanation": {"anomaly": "node failure", "why": "", "timeline": [
+              {"time": "0.2 ms", "timeMs": 0.2, "who": "n1", "what": "throws", "note": "", "event": 0}]}}
             """);
         assertEquals(List.of("n1"), texts(report, ".name"));
         report.withArray("/explanation/timeline").removeAll();

@@ -15,7 +15,8 @@ final class ExplanationEncoder {
 
     RunData.Diagnosis encode(Explanation explanation) {
         List<RunData.Moment> timeline = explanation.events().stream()
-                .map(line -> new RunData.Moment(line.time(), line.who(), line.what(), line.note(), eventOf(line)))
+                .map(line -> new RunData.Moment(
+                        line.time(), line.timeMs(), line.who(), line.what(), line.note(), eventOf(line)))
                 .toList();
         List<Integer> culprits = explanation.culprits().stream()
                 .map(culprit -> events.stepOf(culprit.event()))

@@ -201,7 +201,7 @@ record RunData(
             List<Cost> costs) {}
 
     /** A row of an explanation's trace. Only a marked row has an event. */
-    record Moment(String time, String who, String what, String note, int event) {}
+    record Moment(String time, Double timeMs, String who, String what, String note, int event) {}
 
     /** The messages of one type, if a run sent too many. */
     record Cost(String type, double perOperation, String place) {}
