@@ -16,7 +16,7 @@ public final class TransactionTasks {
                     "unavailable"),
             fails(
                     "*No dirty write.* If two transactions write the same keys, their writes take effect in the same"
-                            + " order on all of those keys.",
+                        + " order on all of those keys. If only the final reads reveal a violation, it is a warning.",
                     "G0",
                     "cyclic-versions",
                     "cycle-search-timeout"),

@@ -8,18 +8,19 @@ import bench.history.History;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Finds circular information flow (G1c) that only the final reads reveal. The value on which they agree is the last
- * version of its register, so its writer overwrote all others. If T2 reads 9 from T1 and writes 11, and 9 remains, then
- * T2 read from T1 and T1 overwrote T2.
+ * Finds the cycles that only the final reads reveal. The value on which they agree is the last version of its register,
+ * so its writer overwrote all others. If T1 and T2 both write x and y, and each keeps one of them, that is a dirty write
+ * (G0). If T2 reads 9 from T1 and writes 11, and 9 remains, that is circular information flow (G1c).
  *
  * <p>An isolation level allows any read to be stale. So this holds only under a task that requires fresh final reads,
- * and is a warning, as that requirement is. Read uncommitted allows such a cycle.
+ * and is a warning, as that requirement is. Read uncommitted allows G1c.
  */
 public final class FinalVersions {
-    private static final String CIRCULAR_FLOW = "G1c";
+    private static final Set<String> CYCLES = Set.of("G0", "G1c");
     private static final long MAX_STEPS = 50_000_000;
     private static final int NONE = -1;
 
@@ -52,12 +53,13 @@ public final class FinalVersions {
                 edges.add(txns.transaction(step), txns.writer(lastVersion(step)), DependencyGraph.WW);
             }
         }
-        Tally found = Tally.warns(CIRCULAR_FLOW);
-        var search = new CycleSearch(edges.build(txns.count()), txns.count(), Set.of(CIRCULAR_FLOW), MAX_STEPS);
+        var found = new TreeMap<String, Tally>();
+        var search = new CycleSearch(edges.build(txns.count()), txns.count(), CYCLES, MAX_STEPS);
         for (Cycle cycle : search.search().cycles()) {
-            found.add(evidence(cycle), () -> cycle.tell(txns, this::because));
+            found.computeIfAbsent(cycle.name(), Tally::warns)
+                    .add(evidence(cycle), () -> cycle.tell(txns, this::because));
         }
-        return Tally.anomalies(found);
+        return Tally.anomalies(found.values().toArray(Tally[]::new));
     }
 
     /** Counts only a transaction's last write to a key whose last version is known. */
