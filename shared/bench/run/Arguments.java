@@ -32,7 +32,11 @@ public final class Arguments {
     public static final String DISK_QUOTA = "--disk-quota";
 
     private static final int MOST_THREADS = 10_000;
-    private static final CommandSpec SPEC = CommandSpec.forAnnotatedObject(new Arguments());
+    /** Building a parser takes about as long as a tiny run, so all runs share one. Each use resets its values. */
+    private static final Arguments PARSED = new Arguments();
+
+    private static final CommandSpec SPEC = CommandSpec.forAnnotatedObject(PARSED);
+    private static final CommandLine PARSER = new CommandLine(SPEC).setOverwrittenOptionsAllowed(true);
 
     /** What an option's value must be between, both included. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -167,12 +171,11 @@ public final class Arguments {
      * @param overrides more of them, which win
      * @throws IllegalArgumentException where an option is unknown or out of range; says which and what is possible
      */
-    public static Options parse(String line, List<String> overrides) {
+    public static synchronized Options parse(String line, List<String> overrides) {
         var words = new ArrayList<>(line.isBlank() ? List.of() : List.of(line.split(" ")));
         words.addAll(overrides);
-        var arguments = new Arguments();
-        arguments.read(words);
-        return arguments.options();
+        read(words);
+        return PARSED.options();
     }
 
     /** As {@link #parse}, but returns a run of the workload that the line names, without limits. */
@@ -182,16 +185,14 @@ public final class Arguments {
     }
 
     /** Returns these options in the form of {@link #givenIn}: each long name followed by its value. */
-    public static List<String> normalised(List<String> words) {
-        return givenIn(new Arguments().read(words));
+    public static synchronized List<String> normalised(List<String> words) {
+        return givenIn(read(words));
     }
 
-    private ParseResult read(List<String> words) {
-        var spec = CommandSpec.forAnnotatedObject(this);
+    private static ParseResult read(List<String> words) {
         try {
-            ParseResult parsed =
-                    new CommandLine(spec).setOverwrittenOptionsAllowed(true).parseArgs(words.toArray(String[]::new));
-            spec.options().forEach(Arguments::requireInRange);
+            ParseResult parsed = PARSER.parseArgs(words.toArray(String[]::new));
+            SPEC.options().forEach(Arguments::requireInRange);
             return parsed;
         } catch (CommandLine.ParameterException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
