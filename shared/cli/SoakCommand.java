@@ -1,8 +1,10 @@
 package cli;
 
-import bench.check.CheckRequest;
 import bench.check.CheckResult;
 import bench.check.Checks;
+import bench.check.Monitor;
+import bench.check.Plan;
+import bench.check.Run;
 import bench.check.Subject;
 import bench.report.Table;
 import bench.run.Verdict;
@@ -113,9 +115,9 @@ final class SoakCommand extends Verb {
 
     /** Prints the first failure of the round, if there is one. */
     private boolean passes(Solution solution, Subject subject, long round, Table table) {
-        for (CheckRequest request : Round.requests(solution, subject, round)) {
-            CheckResult result = Checks.run(request);
-            runs += result.runs().count();
+        for (Plan plan : Round.plans(solution, subject, round)) {
+            CheckResult result = Checks.run(plan, Monitor.silent());
+            runs += result.runs().filter(Run::isMain).count() + result.reach().runs();
             if (result.verdict() == Verdict.FAIL) {
                 table.print(result, false);
                 return false;

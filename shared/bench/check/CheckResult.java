@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 public record CheckResult(
         CheckRequest request,
         List<List<Run>> series,
+        Reach reach,
         List<String> remarks,
         Duration elapsed,
         boolean isInterrupted,
@@ -125,6 +126,6 @@ public record CheckResult(
                         .map(run -> run == replaced ? run.with(outcome) : run)
                         .toList())
                 .toList();
-        return new CheckResult(request, amended, remarks, elapsed, isInterrupted, explanation);
+        return new CheckResult(request, amended, reach, remarks, elapsed, isInterrupted, explanation);
     }
 }

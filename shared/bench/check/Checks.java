@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ public final class Checks {
     private final Monitor monitor;
     private final Map<RunSeries, List<Run>> finished = Collections.synchronizedMap(new LinkedHashMap<>());
     private final Queue<Undecided> toRepeat = new ConcurrentLinkedQueue<>();
+    private final AtomicReference<Reach> reach = new AtomicReference<>(Reach.NONE);
     private final List<String> remarks = new ArrayList<>();
     private volatile Optional<Run> stillUndecided = Optional.empty();
     private int futileRepeats;
@@ -71,7 +73,13 @@ public final class Checks {
         Omission.byLoad(request, runsSoFar()).ifPresent(remarks::add);
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         return new CheckResult(
-                request, Selection.of(finished), List.copyOf(remarks), elapsed, monitor.isStopped(), Optional.empty());
+                request,
+                Selection.of(finished),
+                reach.get(),
+                List.copyOf(remarks),
+                elapsed,
+                monitor.isStopped(),
+                Optional.empty());
     }
 
     private void runMainPhases(Turn turn) {
@@ -177,6 +185,7 @@ public final class Checks {
         if (runs.isEmpty()) {
             return runs;
         }
+        runs.stream().filter(run -> !run.isMain()).forEach(run -> reach.accumulateAndGet(Reach.of(run), Reach::and));
         List<Run> chosen =
                 batch.series().prefersViolations() ? List.of(Selection.gravest(runs, request.strictness())) : runs;
         finished.merge(

@@ -40,6 +40,7 @@ public final class Explanations {
             return new CheckResult(
                     result.request(),
                     result.series(),
+                    result.reach(),
                     result.remarks(),
                     result.elapsed(),
                     result.isInterrupted(),

@@ -2,6 +2,7 @@ package bench.check;
 
 import bench.check.CheckRequest.Mode;
 import bench.run.DefaultSeeds;
+import bench.run.Limits;
 import bench.run.Proof;
 import bench.run.RunKind;
 import bench.run.RunOptions;
@@ -44,6 +45,11 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         Batch limitedTo(int count) {
             return new Batch(phase, series, seeds.subList(0, Math.min(count, seeds.size())), inspectsNode);
         }
+
+        Batch shiftedBy(long offset) {
+            return new Batch(
+                    phase, series, seeds.stream().map(seed -> seed + offset).toList(), false);
+        }
     }
 
     public static Plan of(CheckRequest request) {
@@ -66,6 +72,17 @@ public record Plan(CheckRequest request, List<Batch> batches) {
                         .filter(batch -> batch.phase() == phase && batch.seeds().contains(seed))
                         .map(batch ->
                                 new Batch(phase, batch.series(), List.of(seed), inspectsNode && batch.inspectsNode()))
+                        .toList());
+    }
+
+    /** Returns a plan with only the runs whose shape is drawn. Block 0 has a check's own seeds, and block 1 the next. */
+    public Plan drawnRuns(long block) {
+        return new Plan(
+                request,
+                batches.stream()
+                        .filter(batch ->
+                                batch.series().kind().filter(RunKind::isDrawn).isPresent())
+                        .map(batch -> batch.shiftedBy(block * batch.seeds().size()))
                         .toList());
     }
 
@@ -188,7 +205,21 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         }
         Options run = request.trials().getFirst().options();
         boolean isLarge = run.rate() * run.timeLimit().toSeconds() * run.nodeCount() >= LARGE_RUN;
-        return isQuick && isLarge ? SEEDS_OF_LARGE_EXERCISE : DEFAULT_SEEDS;
+        if (!isLarge || request.mode() == Mode.VERIFICATION) {
+            return DEFAULT_SEEDS;
+        }
+        if (getsDrawnRuns(request) && request.trials().getFirst().limits().equals(Limits.NONE)) {
+            return MEASURED_SEEDS; // Runs of other shapes find more than further seeds of this one.
+        }
+        return isQuick ? SEEDS_OF_LARGE_EXERCISE : DEFAULT_SEEDS;
+    }
+
+    private static boolean getsDrawnRuns(CheckRequest request) {
+        return isPlain(request)
+                && request.target()
+                        .stage()
+                        .flatMap(stage -> Stages.find(stage.id()))
+                        .isPresent();
     }
 
     /** A number of seeds applies to the main runs alone. */

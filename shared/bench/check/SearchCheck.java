@@ -58,7 +58,8 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
         List<List<Run>> runs = found.failure()
                 .map(failure -> List.of(List.of(asRun(failure, request))))
                 .orElse(official.series());
-        var result = new CheckResult(request, runs, List.of(), elapsed, monitor.isStopped(), Optional.empty());
+        var result =
+                new CheckResult(request, runs, Reach.NONE, List.of(), elapsed, monitor.isStopped(), Optional.empty());
         return new SearchCheck(result.isCutShort() ? found.vacuous(CheckResult.INTERRUPTED) : found, flaws, result);
     }
 

@@ -12,6 +12,7 @@ import bench.explain.ExplanationText;
 import bench.report.CheckSummary.Latencies;
 import bench.report.CheckSummary.Messages;
 import bench.run.Opinions;
+import bench.run.Verdict;
 import bench.support.Colour;
 import java.io.PrintWriter;
 import java.util.List;
@@ -109,6 +110,9 @@ public final class Table {
         details.consistency(
                         result.consistency(), result.verdict().equals("pass") && !details.forbidsAny(check.anomalies()))
                 .forEach(out::println);
+        if (check.verdict() == Verdict.PASS) {
+            check.reach().line().ifPresent(reach -> out.println("    " + reach));
+        }
         details.seeds(result.seedsRun()).forEach(out::println);
         for (int i = 0; i < result.anomalies().size(); i++) {
             var anomaly = result.anomalies().get(i);

@@ -43,12 +43,22 @@ public record RunKind(Size size, long firstSeed, int simulated, int inRealTime, 
                 .toList();
     }
 
+    /** Returns the first seed after its own. */
+    long nextSeed() {
+        return firstSeed + Math.max(simulated, inRealTime);
+    }
+
     /** Whether a warning lets its further seeds run even under {@code --strict}, since a violation teaches more. */
     public boolean prefersViolations() {
-        return shape instanceof SmallRuns;
+        return isDrawn() && size == Size.SMALL;
+    }
+
+    public boolean isDrawn() {
+        return shape instanceof DrawnRuns;
     }
 
     public boolean hasContention() {
-        return shape instanceof Fixed(String line) && line.contains(Fault.CONTENTION.word());
+        return (shape instanceof Fixed(String line) && line.contains(Fault.CONTENTION.word()))
+                || (shape instanceof DrawnRuns drawn && drawn.hasContention());
     }
 }

@@ -1,17 +1,22 @@
 package bench.run;
 
+import bench.run.DrawnRuns.Load;
+import bench.run.DrawnRuns.Range;
 import bench.run.RunKind.Fixed;
 import bench.run.RunKind.Size;
+import bench.workload.Options;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The table of the runs that a check makes beside the official and stress runs. {@link Stages} gives each stage its
- * rows, and every verb then makes them. To add a kind of run:
+ * rows and a {@link RunBudget}, and every verb then makes them. A program has no time for the budget's many drawn runs,
+ * so it gets fixed races. A simulated node gets only those whose bugs the draws often miss. To add a kind of run:
  *
  * <ol>
  *   <li>For a race, add a line to the end of a list of races, which allots its seeds. Otherwise declare a {@link RunKind}
- *       with seeds from 301 up, and pass it to {@code withRuns} in {@link Stages}. Most are {@code SMALL_AND_TUNED}
+ *       with seeds from 301 to 1000, and pass it to {@code withRuns} in {@link Stages}. Most are {@code SMALL_AND_TUNED}
  *       and prove {@code SAFETY}. Give a program seeds only of a run with at most ten seconds of load.
  *   <li>Try its options with {@code ./jbang check STAGE OPTIONS --seeds 10}. The task must allow what they do to a node,
  *       so the solution must not fail. It may be vacuous. A passing check does not list these runs, so try a wrong node too.
@@ -20,7 +25,7 @@ import java.util.List;
  * </ol>
  */
 final class RunKinds {
-    private static final int SMALL = SmallRuns.RUNS;
+    private static final int SMALL = 48;
     private static final long FIRST_RACE = 201;
     private static final String CONTENTION = "--faults contention ";
 
@@ -33,7 +38,13 @@ final class RunKinds {
     static final List<RunKind> OF_EVERY_STAGE = List.of(
             new RunKind(Size.SMALL, 99, 0, 1, Proof.SHORT_RUN, new Fixed("--time-limit 2")),
             new RunKind(Size.SMALL_AND_TUNED, 100, 1, 0, Proof.SERVICE, RunKinds::serviceRun),
-            new RunKind(Size.SMALL, 1, SMALL, 0, Proof.SAFETY, new SmallRuns()));
+            new RunKind(
+                    Size.SMALL,
+                    1,
+                    SMALL,
+                    0,
+                    Proof.SAFETY,
+                    new DrawnRuns(1, SMALL, RunKinds::smallLoad, Optional.empty())));
 
     /** Requests come faster than a node gets a reply from a service, and each seed has 20 more of them. */
     static final List<RunKind> OVERLAPPING = List.of(new RunKind(
@@ -49,8 +60,8 @@ final class RunKinds {
     static final List<RunKind> BROADCAST_RACES = races(
             FIRST_RACE,
             Proof.SAFETY,
-            new Race(3, 3, CONTENTION + "--rate 100 --time-limit 2 --nemesis-interval 0.3"),
-            new Race(3, 3, "--latency 100 --latency-dist uniform --rate 100 --time-limit 2 --nemesis-interval 0.3"));
+            new Race(0, 3, CONTENTION + "--rate 100 --time-limit 2 --nemesis-interval 0.3"),
+            new Race(0, 3, "--latency 100 --latency-dist uniform --rate 100 --time-limit 2 --nemesis-interval 0.3"));
 
     /** Few runs of 25 processes fit beside the official one. */
     static final List<RunKind> LARGE_BROADCAST_RACES = races(
@@ -78,14 +89,14 @@ final class RunKinds {
     static final List<RunKind> TRANSACTION_RACES = races(
             FIRST_RACE,
             Proof.SAFETY,
-            new Race(12, 8, CONTENTION + "--rate 50 --time-limit 0.1 --key-count 1 --nemesis="),
+            new Race(0, 8, CONTENTION + "--rate 50 --time-limit 0.1 --key-count 1 --nemesis="),
             new Race(
-                    6,
+                    0,
                     4,
                     CONTENTION
                             + "--concurrency 4n --rate 300 --time-limit 1 --key-count 2 --max-writes-per-key 4"
                             + " --nemesis="),
-            new Race(4, 3, CONTENTION + "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
+            new Race(0, 3, CONTENTION + "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
 
     /** A transaction reads a peer's write and overwrites it within one tick of a wall clock, as the key's last write. */
     static final List<RunKind> OVERWRITE_RACES = races(
@@ -97,6 +108,13 @@ final class RunKinds {
     private record Race(int simulated, int inRealTime, String options) {}
 
     private RunKinds() {}
+
+    /** Most bugs need few operations. The runs grow to a twentieth of the official run, at about its rate. */
+    private static Load smallLoad(Options official) {
+        double seconds = official.timeLimit().toNanos() / 1e9;
+        var operations = new Range(4, Math.clamp(0.05 * official.rate() * seconds, 128, 1000));
+        return new Load(operations, new Range(official.rate() / 8, official.rate() * 8), seconds);
+    }
 
     /**
      * The long run finds state that overflows or collides, and should cost about as much as a few official runs. The
@@ -122,8 +140,8 @@ final class RunKinds {
         return races(
                 firstSeed,
                 proof,
-                new Race(12, 10, CONTENTION + JITTER + "--rate 50 --time-limit 0.2 --nemesis=" + clients),
-                new Race(4, 2, CONTENTION + "--rate 50 --time-limit 3 --nemesis-interval 0.5" + clients));
+                new Race(0, 10, CONTENTION + JITTER + "--rate 50 --time-limit 0.2 --nemesis=" + clients),
+                new Race(0, 2, CONTENTION + "--rate 50 --time-limit 3 --nemesis-interval 0.5" + clients));
     }
 
     private static List<RunKind> races(long firstSeed, Proof proof, Race... races) {
@@ -137,6 +155,6 @@ final class RunKinds {
     }
 
     private static long after(List<RunKind> rows) {
-        return rows.getLast().firstSeed() + rows.getLast().simulated();
+        return rows.getLast().nextSeed();
     }
 }

@@ -69,7 +69,8 @@ public final class Stages {
                 stage("1", "Echo", IntroductoryTasks.ECHO, "-w echo --node-count 1 --time-limit 10")
                         .excusedBy(Excuse.ALWAYS_REPLIES)
                         .withRuns(OVERLAPPING)
-                        .withRuns(longAndIdle("--time-limit 600")),
+                        .withRuns(longAndIdle("--time-limit 600"))
+                        .withRuns(RunBudget.ONE_NODE),
                 stage(
                                 "2",
                                 "Unique IDs",
@@ -77,7 +78,8 @@ public final class Stages {
                                 "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total"
                                         + PARTITIONS)
                         .withRuns(OVERLAPPING)
-                        .withRuns(longAndIdle("--time-limit 105")),
+                        .withRuns(longAndIdle("--time-limit 165"))
+                        .withRuns(RunBudget.IDS),
                 stage(
                                 "3a",
                                 "Broadcast: one node",
@@ -85,7 +87,8 @@ public final class Stages {
                                 "-w broadcast --node-count 1 --time-limit 20 --rate 10")
                         .excusedBy(Excuse.SINGLE_NODE)
                         .withRuns(OVERLAPPING)
-                        .withRuns(longAndIdle("--time-limit 120")),
+                        .withRuns(longAndIdle("--time-limit 120"))
+                        .withRuns(RunBudget.ONE_NODE),
                 stage(
                                 "3b",
                                 "Broadcast: many nodes",
@@ -94,7 +97,8 @@ public final class Stages {
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(OVERLAPPING)
                         .withRuns(BROADCAST_RACES)
-                        .withRuns(longAndIdle("--time-limit 120")),
+                        .withRuns(longAndIdle("--time-limit 120"))
+                        .withRuns(RunBudget.BROADCAST),
                 stage(
                                 "3c",
                                 "Broadcast: partitions",
@@ -103,7 +107,8 @@ public final class Stages {
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(OVERLAPPING)
                         .withRuns(BROADCAST_RACES)
-                        .withRuns(longAndIdle("--time-limit 120 --nemesis-interval 40")),
+                        .withRuns(longAndIdle("--time-limit 120 --nemesis-interval 40"))
+                        .withRuns(RunBudget.BROADCAST),
                 stage(
                                 "3d",
                                 "Broadcast: fast, few messages",
@@ -112,7 +117,8 @@ public final class Stages {
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(OVERLAPPING)
                         .withRuns(LARGE_BROADCAST_RACES)
-                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition")),
+                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition"))
+                        .withRuns(RunBudget.LARGE_BROADCAST),
                 stage(
                                 "3e",
                                 "Broadcast: fewer messages",
@@ -121,7 +127,8 @@ public final class Stages {
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(OVERLAPPING)
                         .withRuns(LARGE_BROADCAST_RACES)
-                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition")),
+                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition"))
+                        .withRuns(RunBudget.LARGE_BROADCAST),
                 stage(
                                 "4",
                                 "Grow-only counter",
@@ -131,7 +138,8 @@ public final class Stages {
                         .withRuns(COUNTER_RACES)
                         .withRuns(OVERLAPPING)
                         .withRuns(OVERLAPPING_COUNTER_RACES)
-                        .withRuns(longAndIdle("--time-limit 80")),
+                        .withRuns(longAndIdle("--time-limit 80"))
+                        .withRuns(RunBudget.COUNTER),
                 stage(
                                 "5a",
                                 "Log: one node",
@@ -139,7 +147,8 @@ public final class Stages {
                                 "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
                         .excusedBy(Excuse.SINGLE_NODE)
                         .withRuns(LOG_RACES)
-                        .withRuns(longAndIdle(LONG_LOG)),
+                        .withRuns(longAndIdle(LONG_LOG))
+                        .withRuns(RunBudget.LOG),
                 stage(
                                 "5b",
                                 "Log: many nodes",
@@ -147,7 +156,8 @@ public final class Stages {
                                 "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
                         .excusedBy(Excuse.SINGLE_OWNER)
                         .withRuns(LOG_RACES)
-                        .withRuns(longAndIdle(LONG_LOG)),
+                        .withRuns(longAndIdle(LONG_LOG))
+                        .withRuns(RunBudget.LOG),
                 stage(
                                 "5c",
                                 "Log: few messages",
@@ -155,7 +165,8 @@ public final class Stages {
                                 "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(LOG_RACES)
-                        .withRuns(longAndIdle(LONG_LOG)),
+                        .withRuns(longAndIdle(LONG_LOG))
+                        .withRuns(RunBudget.LOG),
                 stage(
                                 "6a",
                                 "Transactions: one node",
@@ -163,7 +174,8 @@ public final class Stages {
                                 TXN + " --node-count 1 --consistency-models read-uncommitted")
                         .excusedBy(Excuse.SINGLE_NODE)
                         .withRuns(TRANSACTION_RACES)
-                        .withRuns(longAndIdle(LONG_TXN)),
+                        .withRuns(longAndIdle(LONG_TXN))
+                        .withRuns(RunBudget.TRANSACTIONS),
                 stage(
                                 "6b",
                                 "Transactions: read uncommitted",
@@ -172,7 +184,9 @@ public final class Stages {
                                 TXN + " --node-count 2 --consistency-models read-uncommitted" + PARTITIONS)
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(TRANSACTION_RACES)
-                        .withRuns(longAndIdle(LONG_TXN + " --nemesis=partition")),
+                        .withRuns(OVERWRITE_RACES)
+                        .withRuns(longAndIdle(LONG_TXN + " --nemesis=partition"))
+                        .withRuns(RunBudget.TRANSACTIONS),
                 stage(
                                 "6c",
                                 "Transactions: read committed",
@@ -181,7 +195,8 @@ public final class Stages {
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(TRANSACTION_RACES)
                         .withRuns(OVERWRITE_RACES)
-                        .withRuns(longAndIdle(LONG_TXN)),
+                        .withRuns(longAndIdle(LONG_TXN))
+                        .withRuns(RunBudget.TRANSACTIONS),
                 stage("8a", "Raft: leader election", RaftTasks.ELECTION, ELECTION)
                         .refined(stage ->
                                 stage.excusedBy(Excuse.NO_DISK).optional().stressed())

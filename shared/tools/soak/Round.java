@@ -1,6 +1,7 @@
 package tools.soak;
 
 import bench.check.CheckRequest;
+import bench.check.Plan;
 import bench.check.SeedChoice;
 import bench.check.Subject;
 import bench.run.StressStyle;
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import sim.fault.Chance;
 import sim.runtime.Randomness;
 
@@ -30,8 +32,17 @@ public final class Round {
 
     private Round() {}
 
+    /** Returns the drawn runs of a plain check with the round's own seeds, and then the official and stress runs. */
+    public static List<Plan> plans(Solution solution, Subject subject, long round) {
+        Plan drawn = Plan.of(CheckRequest.of(subject, List.of()).strict()).drawnRuns(round);
+        return Stream.concat(
+                        Stream.of(drawn),
+                        requests(solution, subject, round).stream().map(Plan::of))
+                .toList();
+    }
+
     /** Returns official runs and stress runs, each in its usual length and much longer. */
-    public static List<CheckRequest> requests(Solution solution, Subject subject, long round) {
+    private static List<CheckRequest> requests(Solution solution, Subject subject, long round) {
         var options = new ArrayList<>(solution.exercise().options());
         if (round % 2 == 0 && solution.survivesSlowNetwork()) {
             int latencyMillis = SLOW_LATENCIES_MILLIS.get((int) (round / 2 % SLOW_LATENCIES_MILLIS.size()));

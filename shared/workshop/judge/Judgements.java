@@ -40,15 +40,15 @@ final class Judgements {
     }
 
     private static Judgement passed(CheckResult result) {
-        List<String> descriptions = result.series().stream()
+        Stream<String> official = result.series().stream()
                 .filter(runs -> runs.getFirst().phase() == Phase.OFFICIAL_RUNS)
-                .map(Judgements::describe)
-                .toList();
+                .map(Judgements::describe);
+        Stream<String> descriptions = Stream.concat(official, result.reach().line().stream());
         List<Outcome> measured = result.measured();
         Stream<String> remarks =
                 CheckSummary.of(result).remarks().stream().map(remark -> "Remark: " + Excerpt.line(remark));
         return new Judgement.Passed(
-                Stream.concat(descriptions.stream(), remarks).toList(),
+                Stream.concat(descriptions, remarks).toList(),
                 Samples.of(measured),
                 result.request().subject().simulator().isPresent(),
                 log(measured.getFirst()));

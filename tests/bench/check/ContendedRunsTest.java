@@ -149,15 +149,8 @@ class ContendedRunsTest {
                 .filter(batch ->
                         batch.series().kind().filter(RunKind::hasContention).isPresent())
                 .filter(batch -> batch.series().proof() == Proof.SAFETY)
+                .map(batch -> batch.shiftedBy((long) set * batch.seeds().size()))
                 .toList();
-        int runs = new Plan(request, contended).runs(Phase.SMALL_RUNS);
-        List<Plan.Batch> shifted = contended.stream()
-                .map(batch -> new Plan.Batch(
-                        batch.phase(),
-                        batch.series(),
-                        batch.seeds().stream().map(seed -> seed + set * runs).toList(),
-                        false))
-                .toList();
-        return Checks.run(new Plan(request, shifted), Monitor.silent()).firstFailure();
+        return Checks.run(new Plan(request, contended), Monitor.silent()).firstFailure();
     }
 }

@@ -56,17 +56,18 @@ class PlanTest {
 
     @ParameterizedTest
     @CsvSource({
-        "3c, true, DEFAULT, 63, 20, 0",
-        "3d, true, DEFAULT, 59, 40, 0",
-        "4, true, DEFAULT, 89, 20, 0",
-        "5b, true, DEFAULT, 61, 20, 0",
-        "5b, true, EXERCISE, 61, 5, 0",
-        "6b, true, EXERCISE, 71, 10, 0",
+        "3c, true, DEFAULT, 84, 20, 0",
+        "3d, true, DEFAULT, 72, 40, 0",
+        "4, true, DEFAULT, 126, 20, 0",
+        "5b, true, DEFAULT, 245, 3, 0",
+        "5b, true, VERIFICATION, 245, 20, 0",
+        "5b, true, EXERCISE, 245, 3, 0",
+        "6b, true, EXERCISE, 237, 6, 0",
         "8b, true, DEFAULT, 49, 0, 200",
         "8b, false, DEFAULT, 1, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",
         "3c, true, STRESS, 0, 0, 200",
-        "3d, true, EXERCISE, 59, 10, 0",
+        "3d, true, EXERCISE, 72, 10, 0",
         "8b, true, EXERCISE, 49, 3, 200",
         "3c, false, EXERCISE, 9, 3, 0"
     })
@@ -79,11 +80,34 @@ class PlanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3d", "4", "5b", "6b", "8b"})
-    void theGradeMakesTheRunsOfCheckAndWatchMakesFewerSeeds(String stage) {
-        Set<String> verified = replayOptions(plan(stage, true, Mode.VERIFICATION));
+    void aGradeCheckAndWatchDifferOnlyInTheirOfficialSeeds(String stage) {
+        Plan grade = plan(stage, true, Mode.VERIFICATION);
+        Plan check = plan(stage, true, Mode.DEFAULT);
+        Plan watch = plan(stage, true, Mode.EXERCISE);
 
-        assertEquals(verified, replayOptions(plan(stage, true, Mode.DEFAULT)));
-        assertTrue(verified.containsAll(replayOptions(plan(stage, true, Mode.EXERCISE))));
+        assertTrue(replayOptions(grade).containsAll(replayOptions(check)));
+        assertTrue(replayOptions(check).containsAll(replayOptions(watch)));
+        assertEquals(replayOptions(rowsOf(grade)), replayOptions(rowsOf(watch)));
+    }
+
+    private static Plan rowsOf(Plan plan) {
+        return new Plan(
+                plan.request(),
+                plan.batches().stream()
+                        .filter(batch -> batch.series().kind().isPresent())
+                        .toList());
+    }
+
+    @Test
+    void aLargeRunKeepsItsSeedsWhereNoDrawnRunsReplaceThemOrALimitNeedsThem() {
+        CheckRequest plain = request("5b", true);
+
+        assertEquals(20, Plan.of(request("5b", true, "--rate", "900")).runs(Phase.OFFICIAL_RUNS));
+        assertEquals(
+                20,
+                Plan.of(plain.within(List.of(Limit.of("server_msgs_per_op", 50))))
+                        .runs(Phase.OFFICIAL_RUNS));
+        assertEquals(7, Plan.of(plain.with(new SeedChoice.First(7))).runs(Phase.OFFICIAL_RUNS));
     }
 
     @ParameterizedTest

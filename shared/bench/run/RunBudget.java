@@ -1,0 +1,70 @@
+package bench.run;
+
+import bench.run.DrawnRuns.Load;
+import bench.run.DrawnRuns.Range;
+import bench.run.DrawnRuns.Setting;
+import bench.run.RunKind.Size;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a stage spends on {@link DrawnRuns} far from its official shape, and how far its task lets them go.
+ *
+ * @param operations the work of all those runs. It is not a time, so every machine makes the same runs.
+ * @param maxLatencyMillis low where a node may need a round trip to a store for each value that it returns
+ * @param maxClients over all nodes
+ */
+record RunBudget(int operations, int maxLatencyMillis, int maxClients) {
+    static final RunBudget ONE_NODE = new RunBudget(3_000, 0, 64);
+    static final RunBudget IDS = new RunBudget(30_000, 0, 256);
+    static final RunBudget BROADCAST = new RunBudget(6_000, 100, 128);
+    static final RunBudget LARGE_BROADCAST = new RunBudget(3_000, 100, 400);
+    static final RunBudget COUNTER = new RunBudget(15_000, 5, 48);
+    static final RunBudget LOG = new RunBudget(40_000, 5, 32);
+    static final RunBudget TRANSACTIONS = new RunBudget(40_000, 100, 64);
+
+    private static final long FIRST_SEED = 1001;
+
+    /** Starting the nodes and waiting for the final reads costs about as much as this many operations. */
+    private static final int OPERATIONS_PER_RUN = 40;
+
+    private static final double MAX_SECONDS = 600;
+
+    /** @param share of the budget. No run takes more than a third of it. */
+    private record Family(Size size, double share, Range operations, Range rate, Range writesPerKey) {}
+
+    /** A race decides the final state, because no later operation repairs it. */
+    private static final Family TINY =
+            new Family(Size.SMALL_AND_TUNED, 0.25, new Range(3, 40), new Range(10, 2_000), new Range(1, 16));
+
+    /** Many requests reach a node within one tick of its clock, or within one round trip. */
+    private static final Family DENSE =
+            new Family(Size.EXTRA, 0.35, new Range(20, 3_000), new Range(1_000, 1_000_000), new Range(1, 50));
+
+    /** Pages, caches and timeouts run over, on a few keys or on hundreds. */
+    private static final Family LONG =
+            new Family(Size.EXTRA, 0.4, new Range(200, 4_000), new Range(2, 1_000), new Range(1, 2_000));
+
+    /** @param hasOverlap whether the official run gives a node several clients. If not, only the dense runs do. */
+    List<RunKind> rows(boolean hasOverlap) {
+        var rows = new ArrayList<RunKind>();
+        var crowd = new Range(maxClients / 8.0, maxClients);
+        var few = new Range(1, hasOverlap ? maxClients / 4.0 : 1);
+        rows.add(row(TINY, FIRST_SEED, few, Proof.SAFETY));
+        rows.add(row(DENSE, rows.getLast().nextSeed(), crowd, hasOverlap ? Proof.SAFETY : Proof.OVERLAP));
+        rows.add(row(LONG, rows.getLast().nextSeed(), few, Proof.SAFETY));
+        return List.copyOf(rows);
+    }
+
+    private RunKind row(Family family, long firstSeed, Range clients, Proof proof) {
+        double work = family.share() * operations;
+        var sizes = new Range(
+                family.operations().min(), Math.min(family.operations().max(), work / 3));
+        int count = (int) (work / (sizes.mean() + OPERATIONS_PER_RUN));
+        var load = new Load(sizes, family.rate(), MAX_SECONDS);
+        var setting = new Setting(clients, family.writesPerKey(), maxLatencyMillis);
+        var shape = new DrawnRuns(firstSeed, count, _ -> load, Optional.of(setting));
+        return new RunKind(family.size(), firstSeed, count, 0, proof, shape);
+    }
+}
