@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.checker.AnomalyRules;
 import bench.checker.AnomalyTrait;
 import bench.run.Stage;
 import bench.run.Stages;
@@ -81,7 +82,17 @@ class AnomalyCatalogTest {
     }
 
     @Test
-    void anAnomalyOfAUsersOwnWorkloadHasNoTraits() {
+    void theJudgesRulesAreCurrent() throws IOException {
+        Path file = Path.of("shared/bench/checker/AnomalyRules.java");
+        assertCurrent(file, GENERATED.withRules(Files.readString(file)));
+        if (!REWRITES) {
+            CATALOG.entries().forEach(entry -> assertEquals(entry.rule(), AnomalyRules.of(entry.name())));
+        }
+    }
+
+    @Test
+    void anAnomalyOfAUsersOwnWorkloadHasNoRuleAndNoTraits() {
+        assertEquals(Optional.empty(), AnomalyRules.of("overdrawn account"));
         for (AnomalyTrait trait : AnomalyTrait.values()) {
             assertFalse(trait.appliesTo("overdrawn account"), trait.name());
         }

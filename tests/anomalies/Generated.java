@@ -100,6 +100,15 @@ record Generated(AnomalyCatalog catalog) {
         return source.replaceFirst("(?s)Map\\.ofEntries\\(.*?\\);", Matcher.quoteReplacement(arguments));
     }
 
+    /** Returns the source of {@code AnomalyRules} with the catalogue's rules in its text block. */
+    String withRules(String source) {
+        String block = catalog.entries().stream()
+                .flatMap(entry -> entry.rule().map(rule -> entry.name() + ": " + rule).stream())
+                .collect(joining("\n", "", "\n\"\"\";"))
+                .indent(8);
+        return source.replaceFirst("(?s)(?<=\"\"\"\n).*?\"\"\";\n", Matcher.quoteReplacement(block));
+    }
+
     private static String quoted(String text) {
         return Json.MAPPER.writeValueAsString(text);
     }

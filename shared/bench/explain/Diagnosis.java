@@ -75,8 +75,9 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
             why.removeLast();
         }
         boolean mustFit = isSliced() && isLimited;
+        FieldTable table = mustFit ? fields.apartFrom(String.join("\n", why)) : fields;
         for (int rows = FieldTable.MAX_ROWS; rows > 0; rows--) {
-            Explanation explanation = explanation(heading, events, why, fields.text(rows));
+            Explanation explanation = explanation(heading, events, why, table.text(rows));
             if (!mustFit || fits(explanation)) {
                 return explanation;
             }
@@ -126,11 +127,14 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 .flatMap(id -> run.graph().messageOf(id).stream())
                 .filter(message -> message.drop().isPresent())
                 .flatMap(message -> message.place().map(String::valueOf).stream());
+        // The lines of the rows are only context, which is not needed if the steps have lines of their own.
+        boolean hasSteps = !source.mentionedIn(String.join("\n", why.subList(1, why.size())), Optional.empty())
+                .isEmpty();
         String text = Stream.of(
                         why.stream(),
                         fields.strip().lines().limit(1 + QUOTED_FIELDS),
                         ofDrops,
-                        events.stream().map(Line::note),
+                        events.stream().map(Line::note).filter(_ -> !hasSteps),
                         ofCosts)
                 .flatMap(texts -> texts)
                 .collect(Collectors.joining("\n"));

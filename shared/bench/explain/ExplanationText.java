@@ -1,11 +1,14 @@
 package bench.explain;
 
+import bench.checker.AnomalyRules;
 import bench.explain.Explanation.Line;
 import bench.explain.Explanation.Shrunk;
 import bench.explain.QuotedLines.Quote;
+import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Cost;
 import bench.explain.graph.Phrases;
+import bench.run.Outcome;
 import bench.steps.StepRule;
 import bench.support.WordWrap;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -138,10 +142,21 @@ public final class ExplanationText {
             lines.addAll(paragraph.apply("Tested: ", String.join(" ", explanation.experiments())));
         }
         lines.addAll(source(explanation.quotes(), explanation.subject()));
+        rule(explanation).ifPresent(rule -> lines.addAll(paragraph.apply("Rule: ", rule)));
         if (explanation.advice() != null) {
             lines.addAll(paragraph.apply("Advice: ", explanation.advice()));
         }
         return lines;
+    }
+
+    /** The heading names a missed limit, and a node failure names its own invariant or assertion. */
+    private static Optional<String> rule(Explanation explanation) {
+        if (explanation.overrun() != null || explanation.anomaly().equals(Outcome.NODE_FAILURE)) {
+            return Optional.empty();
+        }
+        // Whichever anomaly a refused write has led to, the broken promise is that of an aborted read.
+        boolean isRefusedWrite = Advice.REFUSE_ONLY_IF_CERTAIN.text().equals(explanation.advice());
+        return AnomalyRules.of(isRefusedWrite ? "G1a" : explanation.anomaly());
     }
 
     private static List<String> sentences(Explanation explanation) {

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sim.event.Place;
 
@@ -32,7 +34,7 @@ import sim.event.Place;
  * names the user's line.
  *
  * <p>Where the judge can trace a wrong value through all of the node's code, it adds the table only if that trace shows
- * no cause. Unless an invariant broke, that table has only the rows that fit the screen.
+ * no cause and no deciding step. Unless an invariant broke, that table has only the rows that fit the screen and add to the trace.
  */
 record FieldTable(String occasion, List<Row> rows) {
     static final FieldTable EMPTY = new FieldTable("", List.of());
@@ -41,6 +43,7 @@ record FieldTable(String occasion, List<Row> rows) {
     /** Marks the table's lines in {@link Explanation#why}. */
     static final String INDENT = "  ";
 
+    private static final Pattern LINE = Pattern.compile("line \\d+");
     private static final int MAX_WATCHED = 48;
     private static final int NAME_WIDTH = 36;
     private static final int VALUE_WIDTH = 28;
@@ -157,6 +160,16 @@ record FieldTable(String occasion, List<Row> rows) {
                 Words.oneLine(version.value(), VALUE_WIDTH),
                 version.before().isEmpty() ? "the start" : time + place,
                 Words.oneLine(version.before().orElse(""), VALUE_WIDTH));
+    }
+
+    /** Leaves out the rows whose change is at a line that {@code text} has named already. */
+    FieldTable apartFrom(String text) {
+        Set<String> named = LINE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+        return new FieldTable(
+                occasion,
+                rows.stream()
+                        .filter(row -> named.stream().noneMatch(row.since()::endsWith))
+                        .toList());
     }
 
     /** Returns a heading and the first rows, each after a line break. Without rows, the text is empty. */

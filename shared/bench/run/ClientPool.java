@@ -146,10 +146,10 @@ final class ClientPool<A> {
             record(thread, Op.Type.OK, client.invoke(thread.server, action), null);
             liveness.succeeded(attempt);
         } catch (RpcError e) {
-            liveness.failed(attempt, e, client.isExpectedRefusal(e));
             if (e.isMalformedReply()) {
                 countMalformed(attempt.node(), invocation, e);
             }
+            liveness.failed(attempt, e, client.isExpectedRefusal(e));
             boolean hadNoEffect = (e.isDefinite() && client.believesErrors()) || client.changesNothing(action);
             record(thread, hadNoEffect ? Op.Type.FAIL : Op.Type.INFO, action, Op.error(e));
             if (engine.faults().log().wasOut(attempt.node(), startNanos)) {
@@ -179,8 +179,10 @@ final class ClientPool<A> {
         engine.clients().takeRequestTypes(thread.clientId); // Or they would count for the thread's next operation.
     }
 
+    /** Names the request that the node got. An operation may have another name, such as {@code assign}. */
     private void countMalformed(String server, Op<A> invocation, RpcError error) {
-        String text = server + " sent a malformed reply to " + invocation.f() + ": " + error.getMessage();
+        String request = engine.clients().lastRequestType(invocation.clientId()).orElse(invocation.f());
+        String text = server + " sent a malformed reply to " + request + ": " + error.getMessage();
         var first = new Anomaly("malformed answer", 1, text, Anomaly.Severity.FAILS, Evidence.of(invocation));
         malformed = Optional.of(malformed.map(Anomaly::again).orElse(first));
     }

@@ -2,6 +2,7 @@ package sim.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import node.Json;
 import node.Message;
 import node.Node;
@@ -36,6 +37,10 @@ final class ClientHost extends Host {
     void sending(Message message) {
         correspondence.sent(message);
         recentRequestTypes.add(message.type());
+    }
+
+    Optional<String> lastRequestType() {
+        return recentRequestTypes.reversed().stream().findFirst();
     }
 
     List<String> takeRequestTypes() {

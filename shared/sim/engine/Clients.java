@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import node.Json;
 import node.Message;
@@ -71,6 +72,11 @@ public final class Clients {
     /** Whether the latest request of {@code client} went to {@code server} and has had no reply. */
     public boolean isWaitingFor(String client, String server) {
         return open.containsKey(client) && open.get(client).isWaitingFor(server);
+    }
+
+    /** Returns the last of the types that {@link #takeRequestTypes} would return. */
+    public Optional<String> lastRequestType(String client) {
+        return open.get(client).lastRequestType();
     }
 
     /** Returns the type of each request that {@code client} has sent since the last call of this method. */

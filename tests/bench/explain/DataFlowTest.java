@@ -11,6 +11,7 @@ import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Finding;
 import bench.explain.flow.DataFlow;
+import bench.explain.graph.TracedMessage;
 import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.Trial;
@@ -84,13 +85,8 @@ class DataFlowTest {
         TracedFailure run = set("--node-count 2", ONE_ELEMENT, SEND_ONCE + """
             on(Copy.class, (Copy m) -> { if (m.count() > 1) seen.add(m.element()); });
             """);
-        assertFinding(
-                run.finding(),
-                null,
-                4,
-                "n1 received 701 in n0's `copy`",
-                "never stored it",
-                "`m.count() <= 1` (1 <= 1)");
+        assertFinding(run.finding(), null, 4, "n1 skipped `add()`", "`m.count() <= 1` (1 <= 1)");
+        assertFalse(run.finding().statement().contains("received"), "the rows show the arrival");
         assertWire(run, null, "n1 received 701 in n0's `copy`", "later n1 replied `[]`");
     }
 
@@ -168,7 +164,7 @@ class DataFlowTest {
                 run.finding(),
                 Cause.INTERLEAVED,
                 4,
-                "read `sum` (0) at line 2, and awaited `sleep(Duration.ofMillis(50))` at line 3",
+                "read `sum` (0) at line 2, and awaited `sleep()` at line 3",
                 "`add` set `sum` to 10",
                 "Then the first task changed `sum` from 10 to 100 at line 4");
     }
@@ -226,7 +222,8 @@ class DataFlowTest {
             every(Duration.ofSeconds(1), () -> seen.addAll(rpc(peers().getFirst(),
                 new Above(seen.stream().max(Long::compare).orElse(0L))).value()));
             """);
-        assertFinding(run.finding(), null, 3, "n0 had 701, but left it out of its reply to n1's `above 702`");
+        assertFinding(run.finding(), null, 3, "at line 3 left out 701");
+        assertMarks(run, "above 702");
     }
 
     @Tag("long")
@@ -312,14 +309,8 @@ class DataFlowTest {
             on(Copy.class, (Copy m) -> { seen.add(m.element()); });
             every(Duration.ofSeconds(1), () -> send(peers().getFirst(), new Beat(seen.size() / 100)));
             """);
-        assertFinding(
-                run.finding(),
-                null,
-                4,
-                "the partition dropped it",
-                "`beat 0`",
-                "skipped `send()` at line 5",
-                "(0 == 0)");
+        assertFinding(run.finding(), null, 4, "skipped `send()` at line 5", "(0 == 0)");
+        assertMarks(run, "beat 0");
         assertAdvice(run, null);
     }
 
@@ -330,7 +321,8 @@ class DataFlowTest {
             on(Above.class, m -> new ReadOk(m.cursor() == seen.size() ? Set.of() : seen));
             every(Duration.ofSeconds(1), () -> seen.addAll(rpc(peers().getFirst(), new Above(seen.size())).value()));
             """);
-        assertFinding(run.finding(), null, 3, "`above 1`", "(1 == 1) at line 3");
+        assertFinding(run.finding(), null, 3, "(1 == 1) at line 3");
+        assertMarks(run, "above 1");
     }
 
     @Tag("long")
@@ -421,6 +413,14 @@ class DataFlowTest {
             """);
         assertSays(run.finding(), null, "It was sent on to");
         assertAdvice(run, null);
+    }
+
+    private static void assertMarks(TracedFailure run, String message) {
+        List<String> marked = run.finding().events().stream()
+                .flatMap(id -> run.graph().messageOf(id).stream())
+                .map(TracedMessage::text)
+                .toList();
+        assertTrue(marked.contains(message), marked::toString);
     }
 
     private static void assertAdvice(TracedFailure run, Advice advice) {

@@ -21,7 +21,7 @@ class RestraintTest {
                 .replacing("current == null || write.isNewerThan(current)", "current == null")
                 .replacing("clock++;", "clock++; outbox.add(new Write(NullNode.instance, NullNode.instance, 0, id()));")
                 .check(workspace, "--strict --node-count 1 --nemesis= --time-limit 0.1 --seed 1".split(" "))
-                .failsWith("forgotten-write", "n0 had 702, but later")
+                .failsWith("forgotten-write", "n0 skipped `put()`")
                 .omits("changed `outbox`");
     }
 
@@ -39,7 +39,7 @@ class RestraintTest {
         EditedSolution.of("9a")
                 .replacing("RpcError.TIMEOUT, \"shard \"", "RpcError.TEMPORARILY_UNAVAILABLE, \"shard \"")
                 .check(workspace)
-                .failsWith("is definite", "| throw new RpcError(")
+                .failsWith("sent the definite error 11", "Rule: A definite error promises", "| throw new RpcError(")
                 .omits("came from");
     }
 

@@ -56,8 +56,7 @@ class ElectionWorkloadTest {
 
         reply(4, "n0", 4, "n2");
         assertEquals(
-                "n1 and n2 were both leader in term 4: n1 named n1 for term 4 at 2.000 s, and n0 named n2 for term 4"
-                        + " at 4.000 s",
+                "n1 named n1 for term 4 at 2.000 s, but n0 named n2 for term 4 at 4.000 s",
                 check(NO_FAULTS).anomalies().getFirst().text());
     }
 

@@ -35,7 +35,7 @@ final class BroadcastNode extends SeenValuesNode {
         every(
                 Duration.ofMillis(300),
                 () -> holders.forEach((message, have) -> {
-                    if (have.size() > nodes().size() / 2) return;
+                    if (have.size() > nodes().size() / 2) return; // blamed
                     for (var peer : peers()) if (!have.contains(peer)) send(peer, new Deliver(message)); // blamed
                 }));
     }

@@ -77,8 +77,7 @@ public final class ElectionChecker implements Checker<Status> {
             if (!view(first).leader().equals(view(reply).leader())) {
                 twoLeaders.add(
                         Evidence.of(first.completion(), reply.completion()),
-                        () -> view(first).leader() + " and " + view(reply).leader() + " were both leader in term "
-                                + view(reply).term() + ": " + describe(first) + ", and " + describe(reply));
+                        () -> describe(first) + ", but " + describe(reply));
             }
         }
     }

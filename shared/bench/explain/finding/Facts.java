@@ -2,10 +2,12 @@ package bench.explain.finding;
 
 import bench.explain.graph.EventGraph;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import sim.event.Place;
 
 /** Builds a {@link Finding}. Events rank in the order in which they are added, except for links. */
@@ -15,12 +17,14 @@ public final class Facts {
 
     private final EventGraph graph;
     private final List<String> sentences = new ArrayList<>();
+    private final Set<String> observations = new HashSet<>();
     private final SequencedSet<Integer> events = new LinkedHashSet<>();
     private final SequencedSet<String> details = new LinkedHashSet<>();
     private Cause cause;
     private Advice advice;
     private DecidingSteps steps = DecidingSteps.NONE;
     private Optional<Place> suspect = Optional.empty();
+    private Optional<Place> decision = Optional.empty();
 
     public Facts(EventGraph graph) {
         this.graph = graph;
@@ -29,6 +33,13 @@ public final class Facts {
     /** Adds a sentence, and a full stop if it has none. */
     public Facts say(String sentence) {
         sentences.add(sentence.endsWith(".") ? sentence : sentence + ".");
+        return this;
+    }
+
+    /** Adds a sentence that sums up rows of the trace. It is left out once the step that decided is known. */
+    public Facts observe(String sentence) {
+        say(sentence);
+        observations.add(sentences.getLast());
         return this;
     }
 
@@ -49,6 +60,16 @@ public final class Facts {
         details.add("\n" + sentence + ".");
     }
 
+    /** Adds the detail that names the step that decided, such as a branch that skipped a send. */
+    public void decide(Optional<Place> line, String sentence) {
+        decision = decision.or(() -> line);
+        detail(sentence);
+    }
+
+    public boolean isDecided() {
+        return decision.isPresent();
+    }
+
     /**
      * Names the line with the mistake, unless one has been named. Only a race, a shared object, an omission and a stale
      * read show that. After any other finding, the nearest line is usually correct code.
@@ -57,14 +78,21 @@ public final class Facts {
         suspect = suspect.or(() -> line);
     }
 
-    /** Adds a second account of the failure, with its first detail. A line stays blamed only if both blame it. */
-    public void addAlternative(Facts other) {
-        sentences.addAll(other.sentences);
+    /**
+     * Adds a second account of the failure, with its first detail and a {@code caveat}, unless the same line decided
+     * both. A line stays blamed only if both blame it.
+     */
+    public void addAlternative(Facts other, String caveat) {
         events.addAll(other.events);
+        suspect = suspect.filter(line -> other.suspect.equals(Optional.of(line)));
+        if (isDecided() && decision.equals(other.decision)) {
+            return;
+        }
+        sentences.addAll(other.summary());
+        say(caveat);
         List<String> further = details.stream().skip(1).toList();
         other.details.stream().findFirst().ifPresent(details::add);
         further.forEach(details::addLast);
-        suspect = suspect.filter(line -> other.suspect.equals(Optional.of(line)));
     }
 
     public void decidedBy(DecidingSteps deciding) {
@@ -116,11 +144,18 @@ public final class Facts {
         return events.stream().findFirst();
     }
 
+    private List<String> summary() {
+        return sentences.stream()
+                .filter(sentence -> !isDecided() || !observations.contains(sentence))
+                .toList();
+    }
+
     public Finding toFinding(List<Integer> culprits) {
+        String statement = String.join(" ", summary()) + String.join("", details);
         return new Finding(
                 Optional.ofNullable(cause),
                 Optional.ofNullable(advice),
-                String.join(" ", sentences) + String.join("", details),
+                sentences.isEmpty() ? statement : statement.strip(),
                 events.stream().limit(MAX_EVENTS).toList(),
                 culprits,
                 suspect,

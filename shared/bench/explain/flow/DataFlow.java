@@ -56,6 +56,11 @@ public final class DataFlow {
                 reportOrders(run, memory, diverged, facts);
                 explainSides(run, memory, diverged, facts);
             }
+            case Witness.Refused refused -> {
+                wrong.explainRefused(refused.value(), refused.refusal());
+                return facts.show(read.end())
+                        .toFinding(List.of(refused.refusal().sent(), read.end()));
+            }
             case Witness.RefusedCommit refused -> {
                 return explainRefusal(run, refused, read, facts);
             }
@@ -81,35 +86,27 @@ public final class DataFlow {
         boolean isAboutAbsence = witness instanceof Witness.Missing || witness instanceof Witness.Diverged;
         var why = new Why(run.graph(), facts);
         boolean isExplained = facts.hasDetails()
-                || witness instanceof Witness.Miscomputed && reportPattern(run.graph(), witness.reply(), facts)
+                || witness instanceof Witness.Miscomputed && Overtaking.report(run.graph(), witness.reply(), facts)
                 || why.checkedThenActed(run.evidence().stream()
                         .flatMap(each -> each.reply().stream())
                         .toList());
         if (!isExplained && !isAboutAbsence) {
             why.replied(repliesOf(run, witness), run.anomaly().evidence());
         }
-        int start = switch (witness) {
-            case Witness.Missing missing -> missing.value().request().sent();
-            case Witness.Diverged diverged ->
-                diverged.missing().value().request().sent();
-            default -> 0;
-        };
-        Exceptions.report(run, start, read.end(), facts);
         read.showLastCalls(facts);
-        facts.decidedBy(read.steps());
+        if (!facts.isDecided() || run.graph().recording().orElseThrow().omitsGivenCode()) {
+            facts.decidedBy(read.steps());
+        }
         facts.show(read.end());
         return facts.toFinding(culprits(run.graph(), facts.firstEvent().orElseThrow(), read.end()));
-    }
-
-    /** Returns whether a known pattern explains the reply, so that the correct lines that computed it can be left out. */
-    private static boolean reportPattern(EventGraph graph, TracedMessage reply, Facts facts) {
-        return RefusedText.report(graph, reply, facts) || Overtaking.report(graph, reply, facts);
     }
 
     /** Returns the replies that contradict each other. */
     private static List<TracedMessage> repliesOf(FailedRun run, Witness witness) {
         Stream<TracedMessage> others = switch (witness) {
             case Witness.Collision both -> Stream.of(both.other());
+            case Witness.Miscomputed(var observation, var reply)
+            when reply.isError() && !observation.isEmpty() -> Stream.empty();
             case Witness.Miscomputed _ -> run.evidence().reversed().stream().flatMap(each -> each.reply().stream());
             default -> Stream.empty();
         };
@@ -167,8 +164,7 @@ public final class DataFlow {
             Witness.Missing second = sides.getLast();
             var otherSide = new Facts(memory.graph());
             explainMissing(run, memory, second, new BackwardSlice(memory, second.reply()), otherSide);
-            facts.addAlternative(otherSide);
-            facts.say("Either write may win, so one of the two nodes may be right");
+            facts.addAlternative(otherSide, "Either write may win, so one of the two nodes may be right");
         }
     }
 
@@ -198,7 +194,7 @@ public final class DataFlow {
             }
         }
         if (orders.size() > 1) {
-            facts.say("For key " + diverged.key() + ", " + String.join("; ", orders.values()));
+            facts.observe("For key " + diverged.key() + ", " + String.join("; ", orders.values()));
         }
     }
 

@@ -45,7 +45,10 @@ final class LogWitnesses {
         return switch (run.anomaly().type()) {
             case "inconsistent-offsets", "duplicate" ->
                 sameOffset().or(this::moved).or(() -> skippedBy(last, 0));
-            case "lost-write", "unseen" -> refusedCommit(this::receivedValue).or(this::neverPolled);
+            case "lost-write", "unseen" ->
+                refusedCommit(this::receivedValue).or(this::neverPolled).or(this::failedPoll);
+            case "G1a" ->
+                Witnesses.of(run.graph(), last, key, value, run.evidence().getFirst(), Witness.Extra::new);
             case "poll-skip", "diverged" ->
                 skippedBy(last, 0).or(() -> refusedCommit(poll -> isContinuedBy(poll, last)));
             case "int-poll-skip" -> skippedBy(last, firstOffsetOf(last));
@@ -156,6 +159,18 @@ final class LogWitnesses {
                 .filter(poll -> asksFor(poll, send))
                 .findFirst()
                 .flatMap(poll -> missing(send, poll)));
+    }
+
+    /** If no poll for a message succeeded, nothing is wrong with its send. */
+    private Optional<Witness> failedPoll() {
+        return run.graph().operations().stream()
+                .flatMap(operation -> operation.requests().stream())
+                .filter(request -> request.type().equals("poll")
+                        && request.body().path("offsets").has(key))
+                .flatMap(poll -> poll.replies().stream())
+                .filter(TracedMessage::isError)
+                .findFirst()
+                .map(error -> new Witness.Miscomputed("No poll for " + value + " succeeded", error));
     }
 
     private long firstOffsetOf(TracedOperation poll) {

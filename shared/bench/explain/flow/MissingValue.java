@@ -43,7 +43,7 @@ record MissingValue(
             held(holding.get());
         } else if (late.isPresent()) {
             Write gain = late.get().gain();
-            facts.say(gain.node() + " stored " + value + " in " + gain.cell() + " "
+            facts.observe(gain.node() + " stored " + value + " in " + gain.cell() + " "
                     + memory.graph().when(gain.time()) + tooLate(gain.time()));
             read.storeReads().stream()
                     .filter(each -> each.cell().equals(gain.cell()))
@@ -118,7 +118,7 @@ record MissingValue(
         } else if (stale.isPresent()) {
             new StaleReads(memory, facts).report(stale.get());
         } else {
-            facts.say(stored + ", but " + Words.reply(read.reply()));
+            facts.observe(stored + ", but " + Words.reply(read.reply()));
             if (!read.reads(cell) && read.isComplete()) {
                 notRead(holding.gain());
             }
@@ -153,7 +153,7 @@ record MissingValue(
             facts.show(request.sent());
             return;
         }
-        facts.say("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
+        facts.observe("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
         Collection<StoreRead> others = read.storeReads();
         if (!cell.isInStore() || others.isEmpty()) {
             return;
@@ -188,7 +188,7 @@ record MissingValue(
                 .flatMap(other -> other.removal().stream());
         boolean isRace = Stream.concat(Stream.of(removal), removals).anyMatch(each -> why().raced(each.event()));
         if (isRace) {
-            facts.say(stored + ", but it did not stay there");
+            facts.observe(stored + ", but it did not stay there");
             return;
         }
         boolean isGoneFromNode =
@@ -202,7 +202,7 @@ record MissingValue(
             passedThrough(gain);
             return;
         }
-        facts.say(stored + ". Then " + memory.describe(removal)).show(removal.event());
+        facts.observe(stored).say(memory.describe(removal)).show(removal.event());
         if (isGoneFromNode && !isRegister) {
             boolean isLowerCommit = value.request().type().equals("commit_offsets")
                     && removal.after().asLong(Long.MAX_VALUE) < value.number();
@@ -242,7 +242,7 @@ record MissingValue(
 
     /** A field that the reply was not made from, such as an outbox, may well be meant to lose the value. */
     private void passedThrough(Write gain) {
-        facts.say(gain.node() + " had " + value + ", but later " + Words.reply(read.reply()));
+        facts.observe(gain.node() + " had " + value + ", but later " + Words.reply(read.reply()));
         memory.graph().taskOf(gain.event()).ifPresent(task -> whyNot().ifPresent(whyNot -> whyNot.stored(task)));
     }
 
@@ -272,7 +272,8 @@ record MissingValue(
             facts.say(received + ", then " + arrival(instead.orElseThrow(), overwrite.get()));
             facts.say("Later " + Words.reply(read.reply())).show(overwrite.get().start());
         } else {
-            facts.say(received + (isNeverStored ? " and never stored it" : ", but later " + Words.reply(read.reply())));
+            facts.observe(
+                    received + (isNeverStored ? " and never stored it" : ", but later " + Words.reply(read.reply())));
             if (trail.holdingsAt(node).isEmpty()) {
                 whyNot().ifPresent(whyNot -> whyNot.stored(first));
             }

@@ -4,6 +4,7 @@ import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
+import bench.explain.flow.Memory.Cell;
 import bench.explain.flow.Memory.Write;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
@@ -13,6 +14,7 @@ import bench.explain.graph.Words;
 import bench.explain.why.Why;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -92,7 +94,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         TracedMessage last = sent.getLast();
         Stream<String> fates = sent.stream().map(Transport::fate);
         String senders = Words.some(sent.stream().map(TracedMessage::src));
-        facts.say(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", "
+        facts.observe(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", "
                 + Words.some(fates) + (sent.size() > 1 ? " each time" : "") + ", and "
                 + notContained("later message", last.sent()));
     }
@@ -121,7 +123,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
 
     private void leftOut(TracedMessage query) {
         String request = target + "'s " + Words.quote(query.text());
-        facts.say(query.dest() + " had " + value + ", but left it out of its reply to " + request
+        facts.observe(query.dest() + " had " + value + ", but left it out of its reply to " + request
                 + " and of all later replies");
         value.whyNot(memory.graph(), facts).ifPresent(whyNot -> {
             boolean isExplained = whyNot.returned(query.deliveries());
@@ -135,7 +137,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     private void neverSent() {
         TracedMessage request = value.request();
         String receivers = Words.some(trail.carriers().stream().map(TracedMessage::dest));
-        facts.say(request.dest() + " received " + value + " from " + request.src()
+        facts.observe(request.dest() + " received " + value + " from " + request.src()
                 + (receivers.isEmpty() ? "" : ". It was sent on to " + receivers) + ", but "
                 + notContained("message", request.sent()));
     }
@@ -208,6 +210,11 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             // The task has its own copy, so the removal lost nothing.
             return true;
         }
+        List<Holding> sources = holding.crash().isPresent() ? List.of() : otherSources(holding);
+        if (!sources.isEmpty()) {
+            reportSources(sources);
+            return true;
+        }
         var why = new Why(memory.graph(), facts);
         boolean isRace = holding.crash().isEmpty() && why.raced(holding.end());
         if (holding.crash().isPresent()) {
@@ -217,9 +224,9 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             List<Holding> together = ended.stream()
                     .filter(other -> isSameLineOfTask(other.end(), holding.end()))
                     .toList();
-            facts.say(
-                    sender + " removed it from " + Words.some(together.stream().map(Holding::cell))
-                            + memory.graph().where(holding.end()) + ", " + memory.during(holding.end()));
+            facts.say(sender + " removed " + value + " from "
+                    + Words.some(together.stream().map(Holding::cell))
+                    + memory.graph().where(holding.end()) + ", " + memory.during(holding.end()));
             boolean isStillHeld = holdings.stream().anyMatch(other -> other.covers(end, end));
             facts.because(isStillHeld ? Cause.FORGOTTEN : Cause.OVERWRITTEN);
             boolean wasNotPutBack = memory.graph()
@@ -233,6 +240,43 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         }
         facts.show(holding.end());
         return true;
+    }
+
+    /**
+     * Returns the other fields from which a node could still have sent the value: they hold it to the end, and a
+     * background task reads them. A field that only serves clients sends nothing.
+     */
+    private List<Holding> otherSources(Holding removed) {
+        Cell gone = removed.cell();
+        return trail
+                .holdings(cell ->
+                        !cell.owner().equals(gone.owner()) || !cell.fields().equals(gone.fields()))
+                .stream()
+                .filter(other ->
+                        other.covers(end, end) && !backgroundReaders(other).isEmpty())
+                .toList();
+    }
+
+    private List<TracedTask> backgroundReaders(Holding holding) {
+        Map<Integer, Set<String>> fieldsRead = memory.graph().trace().fieldsSeen();
+        return memory.graph().tasks().stream()
+                .filter(task -> task.node().equals(holding.cell().owner())
+                        && task.message().isEmpty())
+                .filter(task -> holding.gain().time() < task.events().getLast() && task.start() < end)
+                .filter(task -> fieldsRead
+                        .getOrDefault(task.number(), Set.of())
+                        .containsAll(holding.cell().fields()))
+                .toList();
+    }
+
+    /** Asks why the nodes that still had the value did not send it. */
+    private void reportSources(List<Holding> sources) {
+        facts.observe(Words.some(sources.stream()
+                .map(source -> source.cell().owner() + " still had " + value + " in " + source.cell())));
+        List<TracedTask> readers = sources.stream()
+                .flatMap(source -> backgroundReaders(source).stream())
+                .toList();
+        value.whyNot(memory.graph(), facts).ifPresent(whyNot -> whyNot.resent(readers, target));
     }
 
     /** Returns whether, at the time of the read, a task awaits the reply to a request with the value. */
@@ -253,9 +297,16 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 && graph.placeOf(change).equals(graph.placeOf(other));
     }
 
-    /** Shows what the tasks that had the value changed or threw. */
+    /** Shows what the tasks that had the value, and those that they started, changed or threw. */
     private void showChanges(List<TracedTask> tasks) {
         EventGraph graph = memory.graph();
+        graph.idsOf(Event.Threw.class)
+                .filter(id -> graph.taskOf(id)
+                        .flatMap(TracedTask::parent)
+                        .filter(tasks::contains)
+                        .isPresent())
+                .findFirst()
+                .ifPresent(facts::show);
         tasks.stream()
                 .flatMap(task -> task.events().reversed().stream())
                 .filter(id -> graph.event(id) instanceof Event.Threw || graph.event(id) instanceof Event.Changed)

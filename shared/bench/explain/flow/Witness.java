@@ -34,6 +34,9 @@ sealed interface Witness {
     /** The reply reflects the value more than once, or although the value's write failed. */
     record Extra(Value value, TracedMessage reply) implements Witness {}
 
+    /** The reply reflects a value whose write got a definite error. */
+    record Refused(String value, TracedMessage refusal, TracedMessage reply) implements Witness {}
+
     /** The reply gave out something that must be unique, such as {@code id 4}, and so did another reply. */
     record Collision(String what, TracedMessage other, TracedMessage reply) implements Witness {}
 

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import node.RpcError;
 
 /** Turns a checker's evidence into a witness. Logs and transactions have classes of their own. */
 record Witnesses(FailedRun run, Memory memory) {
@@ -37,7 +38,41 @@ record Witnesses(FailedRun run, Memory memory) {
             case Txn _ -> new TxnWitnesses(run).find();
             default -> ofAnyWorkload(last);
         };
-        return specific.or(() -> last.reply().map(reply -> new Witness.Miscomputed("", reply)));
+        return specific.map(Witnesses::refusedIfExtra)
+                .or(() -> last.reply().flatMap(this::refusedText))
+                .or(() -> last.reply().map(reply -> new Witness.Miscomputed("", reply)));
+    }
+
+    private static Witness refusedIfExtra(Witness witness) {
+        return witness instanceof Witness.Extra(var value, var reply)
+                ? refused(value.toString(), value.request(), reply).orElse(witness)
+                : witness;
+    }
+
+    private static Optional<Witness> refused(String value, TracedMessage write, TracedMessage reply) {
+        return write.replies().stream()
+                .filter(refusal -> refusal.isError()
+                        && RpcError.isDefinite(refusal.body().path("code").asInt(0)))
+                .findFirst()
+                .map(refusal -> new Witness.Refused(value, refusal, reply));
+    }
+
+    /** Finds text in a reply that only a refused request had. Unlike a number, text cannot be followed through a node. */
+    private Optional<Witness> refusedText(TracedMessage reply) {
+        List<TracedMessage> writes = run.graph().operations().stream()
+                .flatMap(operation -> operation.requests().stream().limit(1))
+                .toList();
+        return writes.stream()
+                .filter(write -> !text(write).isEmpty() && text(reply).contains(text(write)))
+                .filter(write -> write.sent() < reply.sent())
+                .filter(write -> writes.stream()
+                        .noneMatch(other -> other != write && text(other).contains(text(write))))
+                .flatMap(write -> refused(Words.quote(text(write)), write, reply).stream())
+                .findFirst();
+    }
+
+    private static String text(TracedMessage message) {
+        return message.body().path("value").stringValueOpt().orElse("");
     }
 
     /** Returns the witness of a value that {@code writer} wrote, if it is a number and the reader got a reply. */

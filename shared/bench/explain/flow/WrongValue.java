@@ -6,17 +6,42 @@ import bench.explain.finding.Facts;
 import bench.explain.flow.ForwardSlice.Holding;
 import bench.explain.flow.Memory.StoreRead;
 import bench.explain.flow.Memory.Write;
+import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
+import bench.explain.why.Reasons;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import node.RpcError;
+import sim.event.Event;
 
 /** Explains a reply that contains something wrong, by working backwards from it. */
 record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
-    /** Finds the write that made a second copy of a value, or else the one that stored a value that was rejected. */
+    /** The mistake is in the task that refused, so the lines of other tasks that handled the value are left out. */
+    void explainRefused(String value, TracedMessage refusal) {
+        EventGraph graph = memory.graph();
+        var refusing = new BackwardSlice(memory, refusal);
+        String lastCall = refusing.calls().reversed().stream()
+                .filter(call -> call.src().equals(refusal.src()) && call.place().isPresent())
+                .findFirst()
+                .map(call -> ", after its " + Words.quote(call.type()) + graph.where(call.sent()))
+                .orElse("");
+        facts.say(refusal.src() + " sent the definite error " + refusal.body().path("code")
+                        + new Reasons(graph).placeOf(refusal).map(graph::where).orElse("") + lastCall + ", but " + value
+                        + " took effect")
+                .because(Cause.WRONG_OUTCOME)
+                .advise(Advice.REFUSE_ONLY_IF_CERTAIN)
+                .show(refusal.sent());
+        refusal.sender().stream()
+                .flatMap(task -> task.events().stream())
+                .filter(id -> graph.event(id) instanceof Event.Changed)
+                .forEach(facts::show);
+        refusing.showLastCalls(facts);
+        read.showLastCalls(facts);
+    }
+
+    /** Finds the write that made a second copy of a value. */
     void explainExtra(Value value) {
         ForwardSlice trail = new ForwardSlice(memory, value);
         List<Holding> sources = trail.holdings(read::reads).stream()
@@ -26,18 +51,7 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
                 .filter(write -> value.countIn(write.cell(), write.before()) == 1
                         && value.countIn(write.cell(), write.after()) > 1)
                 .findFirst();
-        Optional<TracedMessage> refusal = value.request().replies().stream()
-                .filter(reply -> reply.isError()
-                        && RpcError.isDefinite(reply.body().path("code").asInt(0)))
-                .findFirst();
-        if (refusal.isPresent()) {
-            facts.say(Words.reply(refusal.get()) + ", but " + value + " took effect")
-                    .because(Cause.WRONG_OUTCOME)
-                    .advise(Advice.REFUSE_ONLY_IF_CERTAIN);
-            sources.forEach(holding -> facts.show(holding.gain().event()));
-            facts.show(refusal.get().sent());
-            new BackwardSlice(memory, refusal.get()).showLastCalls(facts);
-        } else if (repeat.isPresent()) {
+        if (repeat.isPresent()) {
             facts.say(memory.describe(repeat.get()) + ", although it already included " + value);
             facts.because(Cause.APPLIED_TWICE)
                     .advise(Advice.IGNORE_REPEATS)
@@ -99,7 +113,7 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
     /** Without a recording, the last change of the reply's inputs is all that is known. */
     void explainComputation(String observation) {
         if (!observation.isEmpty()) {
-            facts.say(observation);
+            facts.observe(observation);
         }
         boolean isStale = reportStaleRead(read);
         if (!isStale && memory.graph().recording().isEmpty()) {

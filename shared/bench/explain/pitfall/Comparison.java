@@ -21,18 +21,39 @@ import tools.jackson.databind.JsonNode;
 /**
  * Compares one part of a value before and after its way through JSON.
  *
- * @param owner the class whose component or field holds the part, or that of the whole value
+ * @param owner the object whose component or field holds the part, or the whole value
  * @param field the name of that field, unless the owner is a record
  * @param isKey whether the part is in the key of a map
  */
-record Comparison(String path, Class<?> owner, Optional<String> field, boolean isKey) {
+record Comparison(String path, Content owner, Optional<String> field, boolean isKey) {
     private static final String KEYS =
             "The keys of a map must be strings, numbers or enums. Send a list of records instead.";
 
     static List<Difference> of(Content before, Content after) {
         Class<?> type = before.type();
         String name = NodeCode.contains(type) ? type.getSimpleName() : "value";
-        return new Comparison(name, type, Optional.empty(), false).compare(before, after);
+        return new Comparison(name, before, Optional.empty(), false).compare(before, after);
+    }
+
+    /** Returns a type such as {@code Map<String, List<Entry>>}, judging by the first element of each collection. */
+    private static String declarationOf(Content content) {
+        if (content instanceof Entry(var key, var value)) {
+            return declarationOf(key) + ", " + declarationOf(value);
+        }
+        if (!(content instanceof Elements collection) || collection.shape() == Shape.ARRAY) {
+            return nameOf(content.type());
+        }
+        String name = switch (collection.shape()) {
+            case MAP -> "Map";
+            case SET -> "Set";
+            case HOLDER -> nameOf(content.type());
+            case ARRAY, OTHER_COLLECTION -> "List";
+        };
+        return name + "<"
+                + collection.elements().stream()
+                        .findFirst()
+                        .map(Comparison::declarationOf)
+                        .orElse("…") + ">";
     }
 
     private List<Difference> compare(Content before, Content after) {
@@ -77,7 +98,7 @@ record Comparison(String path, Class<?> owner, Optional<String> field, boolean i
         var differences = new ArrayList<Difference>();
         before.members().forEach((name, member) -> {
             Optional<String> ofClass = before.type().isRecord() ? Optional.empty() : Optional.of(name);
-            var part = new Comparison(path + "." + name, before.type(), ofClass, isKey);
+            var part = new Comparison(path + "." + name, before, ofClass, isKey);
             differences.addAll(part.compare(member, after.members().get(name)));
         });
         // A field that equals() ignores is probably a cache.
@@ -143,9 +164,17 @@ record Comparison(String path, Class<?> owner, Optional<String> field, boolean i
         String remedy = NodeCode.contains(after.type())
                 ? "JSON does not say which kind of " + got + " a value is. Make " + got + " a sealed interface of"
                         + " records, and annotate it with @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)."
+                : remedyForType();
+        return difference("as " + sent, "as " + got, remedy, certainty);
+    }
+
+    /** No record declares the elements of a bare collection, so its reader has to. */
+    private String remedyForType() {
+        return owner instanceof Elements bare && bare.shape() != Shape.ARRAY
+                ? "JSON does not say what a collection holds. Read it with `new TypeReference<" + declarationOf(bare)
+                        + ">() {}`."
                 : "JSON does not say which class a value has. Declare it with its own type, and not as a supertype such"
                         + " as Object, or as a type variable.";
-        return difference("as " + sent, "as " + got, remedy, certainty);
     }
 
     private List<Difference> difference(String before, String after, String remedy, Certainty certainty) {
@@ -154,16 +183,16 @@ record Comparison(String path, Class<?> owner, Optional<String> field, boolean i
     }
 
     private String remedyOfOwner() {
-        return owner.isRecord()
-                ? "The constructor, a getter or an annotation of " + nameOf(owner) + " changes the value on its way."
-                        + " Keep the record plain."
-                : nameOf(owner) + " does not survive JSON. Make it a record.";
+        return owner.type().isRecord()
+                ? "The constructor, a getter or an annotation of " + nameOf(owner.type())
+                        + " changes the value on its way." + " Keep the record plain."
+                : nameOf(owner.type()) + " does not survive JSON. Make it a record.";
     }
 
     /** A set or a map also shrinks if JSON makes its elements or keys equal. */
     private String remedyForSize(Elements before) {
         if (field.isPresent()) {
-            return nameOf(owner) + " does not survive JSON. Make it a record, or send a List.";
+            return nameOf(owner.type()) + " does not survive JSON. Make it a record, or send a List.";
         }
         return switch (before.shape()) {
             case MAP -> KEYS;

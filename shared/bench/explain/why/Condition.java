@@ -109,9 +109,12 @@ record Condition(List<Step> tests) {
                 .toList();
     }
 
-    /** If not, it only tells requests apart. */
-    boolean dependsOnState() {
-        return Slice.withinTask(tests).stream().anyMatch(step -> step.touchesState());
+    /** Returns the tests that depend on the node's state, if there are any. The others only tell requests apart. */
+    Optional<Condition> onState() {
+        List<Step> onState = tests.stream()
+                .filter(test -> Slice.withinTask(List.of(test)).stream().anyMatch(Step::touchesState))
+                .toList();
+        return onState.isEmpty() ? Optional.empty() : Optional.of(new Condition(onState));
     }
 
     String text(StepWords words) {

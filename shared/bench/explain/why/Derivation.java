@@ -109,6 +109,7 @@ final class Derivation {
             StateNote.of(origin, words)
                     .filter(note ->
                             shown.contains(step) && (isStart || !note.changes().isEmpty()))
+                    .filter(note -> !isOrdinarySize(origin, note))
                     .ifPresent(note -> say(step, " on " + step.node() + ": " + note.text()));
         } else if (origin.place().isPresent()
                 && !origin.is(Kind.RECEIVED)
@@ -128,6 +129,12 @@ final class Derivation {
                             + note);
         }
         follow(operandsOf(origin), sentences > sentencesBefore || isInline && shown.contains(step));
+    }
+
+    /** That other tasks have added to a collection goes without saying. */
+    private static boolean isOrdinarySize(Step read, StateNote note) {
+        return read.method().equals("size")
+                && note.changes().stream().allMatch(change -> change.is(Kind.WRITE) && change.task() != read.task());
     }
 
     /** A message that given code has built has no recorded source, so its trail ends at itself or at a copy. */
@@ -185,7 +192,7 @@ final class Derivation {
         Optional<Condition> guard = Condition.guardOf(origin)
                 .filter(branch -> !Condition.controls(step).toList().contains(branch))
                 .map(Condition::of)
-                .filter(Condition::dependsOnState);
+                .flatMap(Condition::onState);
         String actor = origin.task() == step.task() ? "" : " by " + words.actor(origin);
         say(
                 step,
@@ -219,6 +226,10 @@ final class Derivation {
 
     private String via(List<Step> stops, Step use) {
         Step origin = use.origin();
+        stops.stream()
+                .filter(stop -> stop.is(Kind.SENT))
+                .limit(1)
+                .forEach(stop -> facts.show(words.message(stop).sent()));
         List<String> names = stops.stream()
                 .map(stop -> switch (stop.kind()) {
                     case SENT -> Words.name(words.message(stop));

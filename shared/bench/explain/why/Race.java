@@ -4,6 +4,7 @@ import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
+import bench.explain.graph.Words;
 import bench.slice.Location;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
@@ -94,14 +95,13 @@ record Race(Step before, Step intruder, Step after) {
                 .filter(id -> id <= intruder.event() && graph.event(id) instanceof Event.Awaits && !isInStore)
                 .findFirst();
         Optional<Step> call = await.flatMap(graph::stepAt);
-        String waited = call.map(each -> ", and awaited " + StepWords.code(each) + words.at(each))
+        String waited = call.map(each -> ", and awaited " + Words.quote(each.method() + "()") + words.at(each))
                 .orElse("");
         String other = words.actor(intruder).equals(words.actor(before)) ? "another such task" : words.actor(intruder);
         facts.blame(after.place());
         facts.detail(words.actor(before) + " " + words.action(before) + waited);
         facts.detail("Meanwhile " + other + " " + words.action(intruder));
-        facts.detail("Then the first task " + words.action(after)
-                + (after.isChange() && !before.isChange() ? ", when what it had read was out of date" : ""));
+        facts.decide(after.place(), "Then the first task " + words.action(after));
         Stream.concat(Stream.of(after, intruder, before), isInStore ? intrudersRead().stream() : Stream.empty())
                 .flatMap(step -> words.event(step).stream())
                 .forEach(facts::show);

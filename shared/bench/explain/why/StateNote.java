@@ -1,12 +1,9 @@
 package bench.explain.why;
 
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.slice.Location;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,8 +11,6 @@ import java.util.stream.Stream;
 
 /** What lay behind a read of state that copied no write: the size of a collection, say, or a field that was never set. */
 record StateNote(String text, List<Step> changes) {
-    private static final int MAX_ELEMENTS = 4;
-
     static Optional<StateNote> of(Step read, StepWords words) {
         // Given code changes state without a record, so no note on its history would be reliable.
         if (words.graph().recording().orElseThrow().omitsGivenCode()
@@ -35,19 +30,6 @@ record StateNote(String text, List<Step> changes) {
             return location.key() == null ? Optional.empty() : Optional.of(unset(read, words));
         }
         List<Step> elements = location.owner().partsAt(read.id());
-        if (read.method().equals("size")
-                && elements.size() > 1
-                && elements.size() <= MAX_ELEMENTS
-                && elements.stream().allMatch(StateNote::isAddedScalar)) {
-            List<String> added = elements.stream()
-                    .sorted(Comparator.comparingInt(Step::id))
-                    .map(each -> StepWords.value(each) + " " + words.graph().when(each.event()))
-                    .toList();
-            return Optional.of(new StateNote(
-                    StepWords.target(read) + " had gained " + Phrases.list(added) + ", the last"
-                            + words.at(Collections.max(elements, Comparator.comparingInt(Step::id))),
-                    elements));
-        }
         // A test for one element depends on the addition of that element.
         Optional<String> sought = read.operands()
                 .getLast()

@@ -5,6 +5,7 @@ import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
+import bench.slice.Location;
 import bench.slice.Slice;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
@@ -37,12 +38,25 @@ public final class Why {
         this.words = new StepWords(graph);
     }
 
-    /** Explains those values of the replies that the evidence is about. */
+    /** Explains those values of the replies that the evidence is about. Of replies that differ, only what differs. */
     public void replied(List<TracedMessage> replies, Evidence evidence) {
-        explain(replies.stream()
+        List<Step> values = replies.stream()
                 .distinct()
                 .flatMap(reply -> valuesOf(reply, evidence).stream())
-                .toList());
+                .toList();
+        List<Step> differing =
+                values.stream().filter(value -> !isAgreed(value, replies)).toList();
+        explain(differing.isEmpty() ? values : differing);
+    }
+
+    private static boolean isAgreed(Step value, List<TracedMessage> replies) {
+        String field = value.location().map(Location::key).orElse("");
+        return replies.stream().allMatch(reply -> reply.body().has(field))
+                && replies.stream()
+                                .map(reply -> reply.body().get(field))
+                                .distinct()
+                                .count()
+                        < replies.size();
     }
 
     List<Step> valuesOf(TracedMessage reply, Evidence evidence) {
@@ -112,9 +126,11 @@ public final class Why {
 
     /** Returns the operands of the condition. */
     private List<Step> reportGuard(Step step, String action) {
-        Optional<Condition> guard =
-                Condition.guardOf(step).map(Condition::of).filter(each -> !step.isChange() || each.dependsOnState());
-        guard.ifPresent(each -> facts.detail(step.node() + " " + action + " because " + each.text(words)));
+        Optional<Condition> guard = Condition.guardOf(step)
+                .map(Condition::of)
+                .flatMap(each -> step.isChange() ? each.onState() : Optional.of(each));
+        guard.ifPresent(
+                each -> facts.decide(step.place(), step.node() + " " + action + " because " + each.text(words)));
         return guard.map(Condition::operands).orElse(List.of());
     }
 
@@ -148,8 +164,10 @@ public final class Why {
                 .toList();
         if (holders.size() > 1) {
             Step created = holders.getFirst().origin();
-            facts.detail(Words.some(holders.stream().map(StepWords::target)) + " are the same object, created once"
-                    + words.at(created) + " and stored" + words.at(holders.getLast()));
+            facts.decide(
+                    holders.getLast().place(),
+                    Words.some(holders.stream().map(StepWords::target)) + " are the same object, created once"
+                            + words.at(created) + " and stored" + words.at(holders.getLast()));
             facts.blame(holders.getLast().place());
         }
         return holders.size() > 1;
@@ -185,9 +203,9 @@ public final class Why {
             facts.blame(later.place());
             facts.detail("Both sides of " + StepWords.withValues(test) + " came from " + StepWords.code(later)
                     + words.at(later));
-            facts.detail(later.node() + " had already received the " + StepWords.value(earlier) + " in "
-                    + Words.name(words.message(step.source().orElseThrow())) + " when it computed its own "
-                    + StepWords.value(later) + ", but the result did not depend on it");
+            facts.detail(later.node() + "'s " + StepWords.value(later) + " did not depend on the "
+                    + StepWords.value(earlier) + " that it had already received in "
+                    + Words.name(words.message(step.source().orElseThrow())));
         });
         return received.isPresent();
     }

@@ -133,8 +133,10 @@ public final class WhyNot {
                         && copy.task() == wrong.task()
                         && !taint.isIn(copy)
                         && copy.operands().stream().skip(1).anyMatch(taint::isIn)) {
-                    facts.detail(StepWords.code(copy) + words.at(copy) + " was given " + value + ", but returned "
-                            + StepWords.value(copy) + " from " + StepWords.target(copy));
+                    facts.decide(
+                            copy.place(),
+                            StepWords.code(copy) + words.at(copy) + " was given " + value + ", but returned "
+                                    + StepWords.value(copy) + " from " + StepWords.target(copy));
                     facts.blame(copy.place());
                     why.explain(List.of(wrong));
                     return true;
@@ -160,10 +162,12 @@ public final class WhyNot {
                         .filter(_ -> fork.takenUse(name::equals).isEmpty());
                 if (use.isPresent() && !Condition.isRoutine(branch)) {
                     Condition condition = Condition.of(branch);
-                    facts.detail(write.node() + " " + words.action(write));
-                    facts.detail("It returned " + StepWords.value(wrong) + " because " + condition.text(words)
-                            + ", so the code" + graph.where(use.get().place()) + " that uses "
-                            + Words.quote(name) + " did not run");
+                    facts.decide(
+                            branch.place(),
+                            write.node() + " returned " + StepWords.value(wrong) + " because " + condition.text(words)
+                                    + ", so the code" + graph.where(use.get().place()) + " that uses "
+                                    + Words.quote(name) + " did not run");
+                    facts.detail("It had " + words.action(write));
                     why.explain(List.of(wrong));
                     return true;
                 }
@@ -188,6 +192,13 @@ public final class WhyNot {
                 || new LateTimers(graph, this::hadValue, facts).report(sender, after, before);
     }
 
+    /** Looks at tasks that read a field with the value in it, but did not send the value to {@code target}. */
+    public boolean resent(List<TracedTask> readers, String target) {
+        return report(readers.stream()
+                .flatMap(task -> omissions(task, Omission.SENDS))
+                .filter(each -> !isAboutAnotherNode(each, target) && (testsValue(each) || !wasMadeUpFor(each))));
+    }
+
     /** Looks for a test of the value that kept a node from forwarding it when it first arrived. */
     public boolean forwarded(TracedTask arrival) {
         return report(omissions(arrival, Omission.SENDS).filter(each -> testsValue(each) && !storedInstead(each)));
@@ -203,7 +214,7 @@ public final class WhyNot {
                 .filter(each -> !storedInstead(each) && nearInputs(each).anyMatch(Step::touchesState))
                 .filter(each -> !wasMadeUpFor(each)));
         if (isExplained) {
-            facts.say(handler.node() + " had " + value + " when it received " + message.src() + "'s "
+            facts.observe(handler.node() + " had " + value + " when it received " + message.src() + "'s "
                     + Words.quote(message.text()) + " " + graph.when(handler.start()));
             facts.show(message.sent());
         }
@@ -329,8 +340,12 @@ public final class WhyNot {
             Optional<Condition> condition =
                     omission.condition(taint, recording.stepsOf(omission.step().task()));
             List<Step> tests = condition.map(Condition::tests).orElse(List.of());
-            facts.detail(omission.sentence(words, taint, value)
-                    + condition.map(each -> ", because " + each.text(words)).orElse(""));
+            facts.decide(
+                    omission.step().place(),
+                    omission.sentence(words, taint, value)
+                            + condition
+                                    .map(each -> ", because " + each.text(words))
+                                    .orElse(""));
             int details = facts.detailCount();
             boolean isExplained = tests.stream().anyMatch(why::reportIndependence);
             if (!isExplained) {

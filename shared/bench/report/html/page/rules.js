@@ -2,10 +2,10 @@
 
 const RULES = {
   "duplicated": "A value that must be unique may appear only once.",
-  "diverged": "Once the network has healed and gone quiet, all nodes must agree.",
+  "diverged": "All nodes must agree in the end, whatever the order in which updates reached them.",
   "stale": "A client must not read an older state than it has already seen or written.",
   "phantom": "A read may return only values that a client has written.",
-  "G1a": "A write that was reported as failed must never be read.",
+  "G1a": "A definite error promises that the operation did not happen, so no read may show it.",
   "mismatch": "An echo must carry the payload of its request.",
   "unanswered": "Every request must get its reply in time.",
   "lost": "Every acknowledged value must reach every node, and stay there.",
@@ -65,7 +65,7 @@ const RULES = {
   "observed-transaction-vanishes": "Once a transaction has seen part of another, it must see the rest.",
   "causality-violation": "A transaction that sees a write must also see the writes that led to it.",
   "causality-violation-process": "A transaction that sees a write must also see the writes that led to it. Each client's transactions count in the order in which it made them.",
-  "two leaders": "A term may have at most one leader.",
+  "two leaders": "A term has at most one leader, and a node may name only the leader of its current term.",
   "no leader": "A majority of nodes that can reach each other must elect a leader.",
   "unstable leader": "The nodes must keep their leader for as long as nothing fails.",
   "nonlinearizable": "Each operation must appear to take effect at one instant between its request and its reply.",
