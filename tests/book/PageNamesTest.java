@@ -35,7 +35,8 @@ class PageNamesTest {
     private static final Pattern EXERCISE_CLASS = Pattern.compile("(Stage|Outbox)\\d[a-e]?(Bug)?");
 
     /** Names from other people's code that ours does not use. The cluster view recognises this one in a node. */
-    private static final Set<String> FOREIGN = Set.of("snapshotIndex", "candidateId", "NAME_101_assignsubmission_file");
+    private static final Set<String> FOREIGN =
+            Set.of("Invalid", "snapshotIndex", "candidateId", "NAME_101_assignsubmission_file");
 
     private static SourceNames sources;
 
