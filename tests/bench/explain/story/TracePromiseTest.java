@@ -1,6 +1,6 @@
 package bench.explain.story;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -106,26 +107,48 @@ class TracePromiseTest {
         TracePromise.assertKeptBy(explain(request(file, List.of())).orElseThrow());
     }
 
-    /** The last column is a row that the trace must have. */
     @FullRun
-    @ParameterizedTest(name = "{0}: {2}")
-    @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
-        8b ; `acknowledge(sender, index);`           ; `acknowledge(sender, log.lastIndex());` ; `> .* acknowledge.*`
-        8b ; !log.matches(index, entry.term())       ; true                                    ; `> .*`
-        8b ; request.lastLogTerm() != log.lastTerm() ; request.lastLogIndex() < log.lastIndex() ; `> .*`
-        8c ; log.put(saved.index(),                  ; log.put(log.lastIndex() + 1,            ; .* restarts?
-        8d ; lastIncludedIndex > commitIndex         ; lastIncludedIndex >= log.firstIndex() - 1 ; `> .*`
-        9b ; && next.equals(configurationOf(next.shard())) ; ``                                ; `> .*`
+    @ParameterizedTest(name = "{0}: {1}")
+    @CsvSource(delimiter = '|', textBlock = """
+        8b | !log.matches(index, entry.term())             | true
+        8b | request.lastLogTerm() != log.lastTerm()       | request.lastLogIndex() < log.lastIndex()
+        8c | log.put(saved.index(),                        | log.put(log.lastIndex() + 1,
+        9b | && next.equals(configurationOf(next.shard())) | ''
         """)
-    void forAMistakeInRaft(String stage, String right, String wrong, String row) throws IOException, SourceProblem {
-        Setup.run(ROOT, folder);
-        Path file = EditedSolution.of(stage).replacing(right, wrong).writeTo(folder);
+    void forAMistakeInRaft(String stage, String right, String wrong) throws IOException, SourceProblem {
+        TracePromise.assertKeptBy(explain(request(EditedSolution.of(stage).replacing(right, wrong)))
+                .orElseThrow());
+    }
 
-        Found found = explain(request(file, List.of())).orElseThrow();
+    @FullRun
+    @Test
+    void whereOnePartitionReplacesAnother() throws IOException, SourceProblem {
+        CheckRequest request = request(EditedSolution.of("8b")
+                .replacing("acknowledge(sender, index);", "acknowledge(sender, log.lastIndex());"));
+        assertKeptAndShows(request, 2, "in place of the one before");
+    }
 
+    @FullRun
+    @Test
+    void whereALateSnapshotIsInstalled() throws IOException, SourceProblem {
+        CheckRequest request = request(EditedSolution.of("8d")
+                .replacing("lastIncludedIndex > commitIndex", "lastIncludedIndex >= log.firstIndex() - 1")
+                .replacing(
+                        "lastApplied = saved.lastIncludedIndex();",
+                        "lastApplied = Math.max(lastApplied, saved.lastIncludedIndex());"));
+        assertKeptAndShows(request, 7, "receives a copy of install_snapshot");
+    }
+
+    private static void assertKeptAndShows(CheckRequest request, long stressSeed, String words) throws SourceProblem {
+        Found found = explain(request.with(CheckRequest.Mode.STRESS).with(new SeedChoice.Listed(List.of(stressSeed))))
+                .orElseThrow();
         TracePromise.assertKeptBy(found);
-        List<String> text = ExplanationText.of(found.explanation());
-        assertTrue(text.stream().anyMatch(line -> line.matches(row)), () -> String.join("\n", text));
+        assertContains(String.join("\n", ExplanationText.of(found.explanation())), words);
+    }
+
+    private CheckRequest request(EditedSolution node) throws IOException, SourceProblem {
+        Setup.run(ROOT, folder);
+        return request(node.writeTo(folder), List.of());
     }
 
     private static CheckRequest request(Path file, List<String> options) throws SourceProblem {
