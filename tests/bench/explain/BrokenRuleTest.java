@@ -21,7 +21,7 @@ class BrokenRuleTest {
 
     @Test
     void aRefusedSendThatIsPolledBreaksThePromiseOfItsError() {
-        Check.line("check 5b " + NODES + "log-refuses-after-timeout.java --strict --faults loss --rate 59"
+        Check.line("check " + NODES + "5b-refuses-after-timeout.java --strict --faults loss --rate 59"
                         + " --time-limit 0.16 --key-count 1 --seed 12")
                 .failsWith("sent the definite error 11", "| throw new RpcError(", "Rule: A definite error promises")
                 .omits("log.size()");
@@ -30,7 +30,7 @@ class BrokenRuleTest {
     @Test
     @FullRun
     void replicasThatBreakATieByArrivalAreToldThatOrderMustNotMatter() {
-        Check.line("check 6b " + NODES + "txn-tie-by-arrival.java --strict --rate 5700 --time-limit 0.001"
+        Check.line("check " + NODES + "6b-tie-by-arrival.java --strict --rate 5700 --time-limit 0.001"
                         + " --key-count 2 --nemesis= --seed 2")
                 .failsWith("made that change because `request.time() >=", "whatever the order in which updates")
                 .omits("Either write may win")
@@ -38,8 +38,16 @@ class BrokenRuleTest {
     }
 
     @Test
+    @FullRun
+    void withoutADecidingBranchReplicasShowTheirOrdersOfWrites() {
+        Check.line("check tests/gallery/nodes/6c-last-to-arrive.java --strict --nemesis= --rate 5700 --time-limit"
+                        + " 0.001 --key-count 2 --seed 2")
+                .failsWith("Why: For key 1, n0 stored 702, then 701; n1 stored 701, then 702.");
+    }
+
+    @Test
     void aRemovalIsNotBlamedWhileTheSenderCouldResendTheValue() {
-        Check check = Check.line("check 3e " + NODES + "broadcast-counts-skipped-batch.java --strict --rate 24"
+        Check check = Check.line("check " + NODES + "3e-counts-skipped-batch.java --strict --rate 24"
                 + " --time-limit 2.4 --nemesis-interval 0.3 --nemesis=partition --seed 37");
 
         check.failsWith("`batches.subList(", "| processed.put(from, Math.max(last, batch.number()));")
@@ -50,14 +58,11 @@ class BrokenRuleTest {
 
     @Test
     @FullRun
-    void aStaleLeaderIsNotSaidToHaveLed() throws IOException {
-        EditedSolution.of("8a")
-                .withoutInvariantsAndHints()
-                .replacingAll("(?m)^ {8}leader = null;\n", "")
-                .check(workspace, "--stress", "--seed", "3")
+    void aStaleLeaderIsNotSaidToHaveLed() {
+        Check.line("check " + NODES + "8a-keeps-old-leader.java --strict --stress --seed 3")
                 .failsWith("two leaders", " named n", "may name only the leader of its current term")
                 .omits("were both")
-                .omits("myTerm + 1");
+                .omits("currentTerm + 1");
     }
 
     @Test
@@ -72,8 +77,15 @@ class BrokenRuleTest {
 
     @Test
     @FullRun
+    void aComparisonByIdentityIsNotHiddenByTheNullThatItLedTo() {
+        Check.line("check " + NODES + "6b-compares-kinds-by-identity.java --strict --seed 1")
+                .failsWith("| if (op.get(0) == \"r\")", "Use equals");
+    }
+
+    @Test
+    @FullRun
     void aRawListInAStoreIsGivenItsTypeReference() {
-        Check.line("check 5b " + NODES + "log-in-raw-list.java --strict --rate 130 --time-limit 0.034 --key-count 4"
+        Check.line("check " + NODES + "5b-raw-list.java --strict --rate 130 --time-limit 0.034 --key-count 4"
                         + " --seed 1")
                 .failsWith("TypeReference<List<Entry>>")
                 .omits("| return new SendOk(");

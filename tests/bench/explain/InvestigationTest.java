@@ -134,17 +134,14 @@ class InvestigationTest {
 
     @Tag("long")
     @Test
-    void divergedReplicasShowTheirOrdersOfWrites() throws SourceProblem {
+    void divergedReplicasShowTheTieThatDecided() throws SourceProblem {
         String options =
                 "-w txn-rw-register --node-count 2 --rate 500 --time-limit 1 --consistency-models read-committed";
         Trial trial = Exhibit.trials(options).getFirst().strict();
         String why = Subject.of("challenges/exercises/6b-bug-timestamps.java", trial)
                 .explain()
                 .why();
-        assertTrue(
-                why.matches("(?s)For key \\d+, n0 stored .*70\\d; n1 stored .*`time == other.time`.*came from"
-                        + " .*getEpochSecond.*"),
-                why);
+        assertTrue(why.matches("(?s)n\\d skipped `put.*`time == other.time`.*came from" + " .*getEpochSecond.*"), why);
     }
 
     @Tag("long")

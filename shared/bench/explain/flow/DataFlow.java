@@ -86,6 +86,7 @@ public final class DataFlow {
         boolean isAboutAbsence = witness instanceof Witness.Missing || witness instanceof Witness.Diverged;
         var why = new Why(run.graph(), facts);
         boolean isExplained = facts.hasDetails()
+                || facts.isBecause(Cause.APPLIED_TWICE) && read.storeReads().isEmpty()
                 || witness instanceof Witness.Miscomputed && Overtaking.report(run.graph(), witness.reply(), facts)
                 || why.checkedThenActed(run.evidence().stream()
                         .flatMap(each -> each.reply().stream())

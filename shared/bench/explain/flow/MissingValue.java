@@ -202,7 +202,10 @@ record MissingValue(
             passedThrough(gain);
             return;
         }
-        facts.observe(stored).say(memory.describe(removal)).show(removal.event());
+        if (!isRegister || memory.graph().recording().isEmpty()) {
+            facts.observe(stored);
+        }
+        facts.say(memory.describe(removal)).show(removal.event());
         if (isGoneFromNode && !isRegister) {
             boolean isLowerCommit = value.request().type().equals("commit_offsets")
                     && removal.after().asLong(Long.MAX_VALUE) < value.number();

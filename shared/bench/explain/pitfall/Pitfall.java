@@ -57,6 +57,9 @@ public final class Pitfall {
      * @param isConfirmed whether {@code other} holds regardless, for example because a re-run has confirmed it
      */
     public Finding before(Finding other, boolean isConfirmed, EventGraph graph) {
+        if (other.cause().equals(Optional.of(Cause.COMPARED_BY_IDENTITY))) {
+            return other; // That is a mistake for certain, and may have produced the value that JSON changed.
+        }
         boolean keepsFacts = certainty != Certainty.CERTAIN;
         boolean keepsCause = keepsFacts && isConfirmed && other.cause().isPresent();
         String facts = keepsFacts ? other.statement().strip() : "";

@@ -177,7 +177,7 @@ class PitfallsTest {
 
         assertContains(explanation.why(), "Gossip.item.hops");
         assertContains(explanation.why(), "or because of a separate bug");
-        assertContains(explanation.why(), "no message to n2 contained it");
+        assertContains(explanation.why(), "n1 skipped `send()`");
     }
 
     @Test
