@@ -1,4 +1,5 @@
-// cause: Integer == in removeIf: acks for values above 127 never match, so those values are resent every second for ever (too many messages).
+// cause: Integer == in removeIf: acks for values above 127 never match, so those values are resent every second for
+// ever (too many messages).
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,5 @@
-// cause: wrong key: commits are written under "commit_"+key but listed from "commit-"+key, so list_committed_offsets is always empty.
+// cause: wrong key: commits are written under "commit_"+key but listed from "commit-"+key, so list_committed_offsets
+// is always empty.
 
 import java.util.List;
 import java.util.Map;

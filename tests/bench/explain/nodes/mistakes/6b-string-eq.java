@@ -1,4 +1,5 @@
-// cause: String == : op.get(0) == "r" is never true for a parsed string, so each read is taken for a write of null and comes back null.
+// cause: String == : op.get(0) == "r" is never true for a parsed string, so each read is taken for a write of null
+// and comes back null.
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,4 +1,5 @@
-// cause: the write set uses putIfAbsent, so a transaction that writes a key twice replicates its FIRST value; the peer exposes an intermediate value (G1b).
+// cause: the write set uses putIfAbsent, so a transaction that writes a key twice replicates its FIRST value; the
+// peer exposes an intermediate value (G1b).
 
 import java.util.HashMap;
 import java.util.List;
