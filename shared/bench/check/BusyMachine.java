@@ -5,6 +5,8 @@ import static java.util.stream.Collectors.joining;
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.checker.AnomalyTrait;
+import bench.explain.Obstacles;
+import bench.explain.limits.MissedLimit;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
@@ -26,8 +28,8 @@ final class BusyMachine {
 
     /** The meter can miss a load, so a run that fails only by its timing says so even on an idle machine. */
     static Run judge(Run run) {
-        if (!run.failed()) {
-            return run;
+        if (!run.failed() || run.trial().limits().areFarExceeded(run.outcome())) {
+            return run; // Nodes that flood the network make the machine busy themselves.
         }
         if (run.load().isPresent()) {
             return judgeUnder(run.load().get(), run);
@@ -37,11 +39,11 @@ final class BusyMachine {
                 : run;
     }
 
-    /** What the load can explain stays as a warning, but nodes that started slowly are not told to flush. */
+    /** What the load can explain stays as a warning, but nodes that a heavy load slowed are not told to flush. */
     private static Run judgeUnder(Load load, Run run) {
         Outcome doubted = run.outcome()
                 .withOnly(run.outcome().anomalies().stream()
-                        .filter(anomaly -> !anomaly.equals(ProcessNotes.NO_REPLY_TO_INIT))
+                        .filter(anomaly -> !load.isHeavy() || !anomaly.equals(ProcessNotes.NO_REPLY_TO_INIT))
                         .map(anomaly -> canCause(load, anomaly) ? Ruling.asWarning(anomaly, "") : anomaly)
                         .toList());
         if (doubted.verdict() != Verdict.FAIL) {
@@ -49,7 +51,7 @@ final class BusyMachine {
                     + "). Close other programs, or stop the nodes from spinning, and try again";
             return run.with(doubted.with(load.asWarning()).vacuous(reason));
         }
-        if (load.isHeavy() && isMissingValue(doubted.gravest())) {
+        if (load.isSlow() && isMissingValue(doubted.gravest())) {
             String note = "The machine's load does not explain this: the judge waited %.1f times as long as usual.";
             return run.with(noting(doubted, String.format(Locale.ROOT, note, load.waitFactor())));
         }
@@ -102,8 +104,12 @@ final class BusyMachine {
         return outcome.anomalies().stream().filter(anomaly -> anomaly.severity() == Severity.FAILS);
     }
 
+    /** A short stall can break a limit, but no deadline of several seconds. */
     private static boolean canCause(Load load, Anomaly anomaly) {
-        return isMissingValue(anomaly) ? load.isHeavy() && !load.wasMadeUpFor() : isOfTiming(anomaly);
+        if (!load.isHeavy()) {
+            return MissedLimit.isLimit(anomaly.type()) || anomaly.type().equals(Obstacles.MISSED_LIMIT);
+        }
+        return isMissingValue(anomaly) ? !load.wasMadeUpFor() : isOfTiming(anomaly);
     }
 
     /** The other unfinished work has deadlines during the run, which a longer final wait does not move. */

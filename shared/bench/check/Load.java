@@ -36,9 +36,13 @@ record Load(double slowdown, Duration longestStall, boolean hadLongerWait) {
         return isHeavy() || longestStall.compareTo(SHORT_STALL) >= 0;
     }
 
+    boolean isSlow() {
+        return slowdown >= BUSY_SLOWDOWN;
+    }
+
     /** Whether the nodes may need more than the usual final wait. */
     boolean isHeavy() {
-        return slowdown >= BUSY_SLOWDOWN || longestStall.compareTo(LONG_STALL) >= 0;
+        return isSlow() || longestStall.compareTo(LONG_STALL) >= 0;
     }
 
     /** Returns how many times as long the final wait must be to make up for this load, within the bound. */

@@ -234,7 +234,7 @@ final class WorkingCopy {
     }
 
     /**
-     * Recognises the course's exercises, and names such as {@code Stage4Cheap.java} for a stage that is not assigned. But
+     * Recognises the course's exercises, and names such as {@code Stage4Cheap.java} for a stage that lacks no answer. But
      * if {@code 4-cheap} is assigned and has no answer, the learner may have solved it in {@code Stage4.java}.
      */
     private boolean isForAnotherAssignment(Entry file, Catalog catalog) {
@@ -246,7 +246,9 @@ final class WorkingCopy {
                 return ofStage.stream().noneMatch(exercise -> exercise.isAssigned() && isUnanswered(exercise));
             }
             boolean isStage = other.kind() == Exercise.Kind.STAGE;
-            if (isStage && ofStage.isEmpty() && file.name().matches("Stage" + other.id() + "[A-Z].*")) {
+            if (isStage
+                    && ofStage.stream().noneMatch(this::isUnanswered)
+                    && file.name().matches("Stage" + other.id() + "[A-Z].*")) {
                 return true;
             }
         }

@@ -11,8 +11,10 @@ import bench.history.History;
 import bench.report.CheckSummary;
 import bench.report.CheckSummary.AnomalyTotal;
 import bench.run.Judge;
+import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
+import bench.run.RunOptions;
 import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -103,6 +105,20 @@ class BusyMachineTest {
         };
     }
 
+    @Test
+    void noLoadExcusesAFloodFarOverTheLimit() {
+        Trial trial = Target.named("3d").trials(List.of()).getFirst();
+        List<Anomaly> found = List.of(Anomaly.fails(Limits.TOO_MANY_MESSAGES, 1, ""));
+        var opinion = new Judge.Opinion(Findings.of(found, null), found, null);
+        var stats = new Outcome.Stats(1, 1, 300, 300, 300, 9_000_000);
+        var outcome = new Outcome(1, new History<>(List.of()), opinion, stats, List.of());
+        Optional<Load> load = Optional.of(new Load(3, Duration.ZERO, false));
+
+        Run judged = BusyMachine.judge(new Run(Phase.OFFICIAL_RUNS, true, trial, RunOptions.NONE, outcome, load));
+
+        assertEquals(found, judged.outcome().anomalies());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         2   | lost, late answer                           | fail
@@ -115,7 +131,9 @@ class BusyMachineTest {
         2   | lost, long stall                            | fail
         2   | lost, freeze                                | vacuous
         2   | no leader, busy machine                     | vacuous
-        2   | no leader, short stall / ok                 | pass
+        2   | no leader, short stall / ok                 | fail
+        2   | no leader, long stall / ok                  | pass
+        2   | late init, short stall                      | fail
         2   | too slow, short stall / ok                  | pass
         2   | too slow, short stall / too slow            | fail
         2   | too many messages                           | fail

@@ -254,6 +254,16 @@ class MarksTest {
     }
 
     @Test
+    void ignoresLastWeeksAnswerToTheSameStageOnceThisWeeksIsThere() throws IOException {
+        assignment += "[[exercise]]\nid = \"4-fast\"\ntask = \"Be fast.\"";
+        handIn("src/Stage1.java", CODE);
+        handIn("src/Stage4Cheap.java", "class Stage4Cheap {}");
+        handIn("src/Stage4Fast.java", "class Stage4Fast {}");
+
+        assertContains(grade(_ -> PASSED).getFirst(), ",4,5,\"\",");
+    }
+
+    @Test
     void repeatsOnlyTheUndecidedExerciseOnceAllWorkersHaveStopped() throws IOException {
         handIn("ada/Stage1.java", EchoNodes.THREADED);
         handIn("ada/Stage2.java", CODE);
