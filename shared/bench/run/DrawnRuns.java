@@ -27,6 +27,7 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
     private static final double MAX_PARTITION_SECONDS = 40;
 
     private static final Range TRANSACTION_LENGTH = new Range(2, 12);
+    private static final double MEAN_CONTENTION_MILLIS = 4;
     private static final double MIN_SECONDS = 0.001;
     private static final int MAX_KEYS = 4;
     private static final MathContext TWO_DIGITS = new MathContext(2);
@@ -76,14 +77,19 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
         if (official.size() > 1 || hasPartitions != base.options().partition()) {
             options = options.with(hasPartitions ? "--nemesis=partition" : "--nemesis=");
         }
-        return setting.isEmpty() ? options : withSetting(options, setting.get(), base, random);
+        if (setting.isEmpty()) {
+            return options;
+        }
+        options = withClients(options, setting.get(), base, random);
+        double connectedSeconds = WorkloadRun.QUIET_PERIOD.toSeconds() + (hasPartitions ? 0 : seconds);
+        return hasContention() ? withNetwork(options, 1000 * connectedSeconds / (2 * operations), random) : options;
     }
 
     boolean hasContention() {
         return setting.filter(drawn -> drawn.maxLatencyMillis() > 0).isPresent();
     }
 
-    private RunOptions withSetting(RunOptions loaded, Setting ranges, Trial base, RandomGenerator random) {
+    private static RunOptions withClients(RunOptions loaded, Setting ranges, Trial base, RandomGenerator random) {
         double clientsPerNode = ranges.clients().draw(random) / base.options().nodeCount();
         RunOptions options = loaded.with("--concurrency " + Math.max(1, Math.round(clientsPerNode)) + "n");
         Set<String> specific = base.workload().specificOptions();
@@ -94,14 +100,17 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
         if (specific.contains("--max-txn-length")) {
             options = options.with("--max-txn-length " + Math.round(TRANSACTION_LENGTH.draw(random)));
         }
-        if (!hasContention()) {
-            return options;
-        }
-        String latency = rounded(new Range(1, ranges.maxLatencyMillis()).draw(random));
+        return options;
+    }
+
+    /** @param affordableMillis the mean delay at which a node that takes a round trip per operation still catches up */
+    private RunOptions withNetwork(RunOptions options, double affordableMillis, RandomGenerator random) {
+        double latency = new Range(1, setting.orElseThrow().maxLatencyMillis()).draw(random);
+        String delayed = "--latency " + rounded(Math.min(latency, affordableMillis)) + " --latency-dist uniform";
         return switch (random.nextInt(4)) {
             case 0 -> options;
-            case 1 -> options.with("--latency " + latency + " --latency-dist uniform");
-            default -> options.with("--faults contention");
+            case 1 -> options.with(delayed);
+            default -> affordableMillis < MEAN_CONTENTION_MILLIS ? options : options.with("--faults contention");
         };
     }
 

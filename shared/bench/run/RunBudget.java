@@ -14,15 +14,16 @@ import java.util.Optional;
  * @param operations the work of all those runs. It is not a time, so every machine makes the same runs.
  * @param maxLatencyMillis low where a node may need a round trip to a store for each value that it returns
  * @param maxClients over all nodes
+ * @param hasOverlap whether the task gives a node several clients. If not, only the dense runs do, and they only warn.
  */
-record RunBudget(int operations, int maxLatencyMillis, int maxClients) {
-    static final RunBudget ONE_NODE = new RunBudget(3_000, 0, 64);
-    static final RunBudget IDS = new RunBudget(30_000, 0, 256);
-    static final RunBudget BROADCAST = new RunBudget(6_000, 100, 128);
-    static final RunBudget LARGE_BROADCAST = new RunBudget(3_000, 100, 400);
-    static final RunBudget COUNTER = new RunBudget(15_000, 5, 48);
-    static final RunBudget LOG = new RunBudget(40_000, 5, 32);
-    static final RunBudget TRANSACTIONS = new RunBudget(40_000, 100, 64);
+record RunBudget(int operations, int maxLatencyMillis, int maxClients, boolean hasOverlap) {
+    static final RunBudget ONE_NODE = new RunBudget(3_000, 0, 64, false);
+    static final RunBudget IDS = new RunBudget(30_000, 0, 256, true);
+    static final RunBudget BROADCAST = new RunBudget(6_000, 100, 128, false);
+    static final RunBudget LARGE_BROADCAST = new RunBudget(3_000, 100, 400, false);
+    static final RunBudget COUNTER = new RunBudget(15_000, 5, 48, false);
+    static final RunBudget LOG = new RunBudget(40_000, 5, 32, true);
+    static final RunBudget TRANSACTIONS = new RunBudget(40_000, 100, 64, true);
 
     private static final long FIRST_SEED = 1001;
 
@@ -46,8 +47,7 @@ record RunBudget(int operations, int maxLatencyMillis, int maxClients) {
     private static final Family LONG =
             new Family(Size.EXTRA, 0.4, new Range(200, 4_000), new Range(2, 1_000), new Range(1, 2_000));
 
-    /** @param hasOverlap whether the official run gives a node several clients. If not, only the dense runs do. */
-    List<RunKind> rows(boolean hasOverlap) {
+    List<RunKind> rows() {
         var rows = new ArrayList<RunKind>();
         var crowd = new Range(maxClients / 8.0, maxClients);
         var few = new Range(1, hasOverlap ? maxClients / 4.0 : 1);

@@ -33,12 +33,6 @@ public record StageDefinition(Stage stage, Task task, List<RunKind> kinds) {
                 stage, task, Stream.concat(kinds.stream(), added.stream()).toList());
     }
 
-    StageDefinition withRuns(RunBudget budget) {
-        boolean hasOverlap =
-                RunOptions.parse(stage.runs().getFirst().arguments()).has("--concurrency");
-        return withRuns(budget.rows(hasOverlap));
-    }
-
     /** Judges each step by the rules that the chapters of these stages introduce. */
     StageDefinition withStepRulesOf(String... stages) {
         return new StageDefinition(

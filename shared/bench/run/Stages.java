@@ -70,7 +70,7 @@ public final class Stages {
                         .excusedBy(Excuse.ALWAYS_REPLIES)
                         .withRuns(OVERLAPPING)
                         .withRuns(longAndIdle("--time-limit 600"))
-                        .withRuns(RunBudget.ONE_NODE),
+                        .withRuns(RunBudget.ONE_NODE.rows()),
                 stage(
                                 "2",
                                 "Unique IDs",
@@ -79,7 +79,7 @@ public final class Stages {
                                         + PARTITIONS)
                         .withRuns(OVERLAPPING)
                         .withRuns(longAndIdle("--time-limit 165"))
-                        .withRuns(RunBudget.IDS),
+                        .withRuns(RunBudget.IDS.rows()),
                 stage(
                                 "3a",
                                 "Broadcast: one node",
@@ -88,7 +88,7 @@ public final class Stages {
                         .excusedBy(Excuse.SINGLE_NODE)
                         .withRuns(OVERLAPPING)
                         .withRuns(longAndIdle("--time-limit 120"))
-                        .withRuns(RunBudget.ONE_NODE),
+                        .withRuns(RunBudget.ONE_NODE.rows()),
                 stage(
                                 "3b",
                                 "Broadcast: many nodes",
@@ -98,7 +98,7 @@ public final class Stages {
                         .withRuns(OVERLAPPING)
                         .withRuns(BROADCAST_RACES)
                         .withRuns(longAndIdle("--time-limit 120"))
-                        .withRuns(RunBudget.BROADCAST),
+                        .withRuns(RunBudget.BROADCAST.rows()),
                 stage(
                                 "3c",
                                 "Broadcast: partitions",
@@ -108,7 +108,7 @@ public final class Stages {
                         .withRuns(OVERLAPPING)
                         .withRuns(BROADCAST_RACES)
                         .withRuns(longAndIdle("--time-limit 120 --nemesis-interval 40"))
-                        .withRuns(RunBudget.BROADCAST),
+                        .withRuns(RunBudget.BROADCAST.rows()),
                 stage(
                                 "3d",
                                 "Broadcast: fast, few messages",
@@ -118,7 +118,7 @@ public final class Stages {
                         .withRuns(OVERLAPPING)
                         .withRuns(LARGE_BROADCAST_RACES)
                         .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition"))
-                        .withRuns(RunBudget.LARGE_BROADCAST),
+                        .withRuns(RunBudget.LARGE_BROADCAST.rows()),
                 stage(
                                 "3e",
                                 "Broadcast: fewer messages",
@@ -128,7 +128,7 @@ public final class Stages {
                         .withRuns(OVERLAPPING)
                         .withRuns(LARGE_BROADCAST_RACES)
                         .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition"))
-                        .withRuns(RunBudget.LARGE_BROADCAST),
+                        .withRuns(RunBudget.LARGE_BROADCAST.rows()),
                 stage(
                                 "4",
                                 "Grow-only counter",
@@ -139,7 +139,7 @@ public final class Stages {
                         .withRuns(OVERLAPPING)
                         .withRuns(OVERLAPPING_COUNTER_RACES)
                         .withRuns(longAndIdle("--time-limit 80"))
-                        .withRuns(RunBudget.COUNTER),
+                        .withRuns(RunBudget.COUNTER.rows()),
                 stage(
                                 "5a",
                                 "Log: one node",
@@ -148,7 +148,7 @@ public final class Stages {
                         .excusedBy(Excuse.SINGLE_NODE)
                         .withRuns(LOG_RACES)
                         .withRuns(longAndIdle(LONG_LOG))
-                        .withRuns(RunBudget.LOG),
+                        .withRuns(RunBudget.LOG.rows()),
                 stage(
                                 "5b",
                                 "Log: many nodes",
@@ -157,7 +157,7 @@ public final class Stages {
                         .excusedBy(Excuse.SINGLE_OWNER)
                         .withRuns(LOG_RACES)
                         .withRuns(longAndIdle(LONG_LOG))
-                        .withRuns(RunBudget.LOG),
+                        .withRuns(RunBudget.LOG.rows()),
                 stage(
                                 "5c",
                                 "Log: few messages",
@@ -166,7 +166,7 @@ public final class Stages {
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
                         .withRuns(LOG_RACES)
                         .withRuns(longAndIdle(LONG_LOG))
-                        .withRuns(RunBudget.LOG),
+                        .withRuns(RunBudget.LOG.rows()),
                 stage(
                                 "6a",
                                 "Transactions: one node",
@@ -175,7 +175,7 @@ public final class Stages {
                         .excusedBy(Excuse.SINGLE_NODE)
                         .withRuns(TRANSACTION_RACES)
                         .withRuns(longAndIdle(LONG_TXN))
-                        .withRuns(RunBudget.TRANSACTIONS),
+                        .withRuns(RunBudget.TRANSACTIONS.rows()),
                 stage(
                                 "6b",
                                 "Transactions: read uncommitted",
@@ -186,7 +186,7 @@ public final class Stages {
                         .withRuns(TRANSACTION_RACES)
                         .withRuns(OVERWRITE_RACES)
                         .withRuns(longAndIdle(LONG_TXN + " --nemesis=partition"))
-                        .withRuns(RunBudget.TRANSACTIONS),
+                        .withRuns(RunBudget.TRANSACTIONS.rows()),
                 stage(
                                 "6c",
                                 "Transactions: read committed",
@@ -196,7 +196,7 @@ public final class Stages {
                         .withRuns(TRANSACTION_RACES)
                         .withRuns(OVERWRITE_RACES)
                         .withRuns(longAndIdle(LONG_TXN))
-                        .withRuns(RunBudget.TRANSACTIONS),
+                        .withRuns(RunBudget.TRANSACTIONS.rows()),
                 stage("8a", "Raft: leader election", RaftTasks.ELECTION, ELECTION)
                         .refined(stage ->
                                 stage.excusedBy(Excuse.NO_DISK).optional().stressed())

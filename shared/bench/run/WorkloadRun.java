@@ -30,7 +30,7 @@ import sim.nemesis.Nemesis;
  * and the final operations.
  */
 final class WorkloadRun<A> {
-    private static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
+    static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
 
     /** Replies that took seconds make the kernel's timeout grow, so a lost message can take this long to be resent. */
     private static final Duration QUIET_PERIOD_AFTER_DELAYS = Duration.ofSeconds(40);

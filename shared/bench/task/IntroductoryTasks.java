@@ -15,7 +15,10 @@ public final class IntroductoryTasks {
             notChecked("Values of `echo` other than strings, and unknown fields in a body."));
 
     public static final List<Rule> UNIQUE_IDS = List.of(
-            fails("No two replies contain the same ID, across all nodes and the whole run.", "duplicated"),
+            fails(
+                    "No two replies contain the same ID, across all nodes and the whole run, even if a node has many"
+                            + " clients at once.",
+                    "duplicated"),
             fails(
                     "Every request succeeds within five seconds, even during a partition. This is called _total"
                             + " availability_.",

@@ -8,7 +8,7 @@ public enum Step {
     LAST_FAILURE("last failure"),
     SMALL_RUN("small runs"),
     OFFICIAL_RUN("official run"),
-    MORE_SEEDS("more seeds");
+    MORE_SEEDS("other runs");
 
     private final String label;
 

@@ -188,7 +188,7 @@ final class Layout {
             case HEADING -> BOLD;
             case SUCCESS -> SUCCESS;
             case FAILURE -> FAILURE;
-            case ASIDE -> coloured(DEFAULT, CYAN);
+            case ASIDE, COMMAND -> coloured(DEFAULT, CYAN);
         };
     }
 }

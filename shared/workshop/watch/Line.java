@@ -2,6 +2,7 @@ package workshop.watch;
 
 import bench.report.Excerpt;
 import bench.support.WordWrap;
+import java.util.ArrayList;
 import java.util.List;
 import org.jline.utils.WCWidth;
 
@@ -19,7 +20,9 @@ record Line(Style style, String text) {
         HEADING,
         SUCCESS,
         FAILURE,
-        ASIDE
+        ASIDE,
+        /** Looks like an aside, and can still be pasted into a shell when it takes several rows. */
+        COMMAND
     }
 
     Line {
@@ -46,6 +49,10 @@ record Line(Style style, String text) {
         return new Line(Style.ASIDE, text);
     }
 
+    static Line command(String text) {
+        return new Line(Style.COMMAND, text);
+    }
+
     /** Splits {@code text} into plain lines. */
     static List<Line> allOf(String text) {
         return text.lines().map(Line::plain).toList();
@@ -53,10 +60,25 @@ record Line(Style style, String text) {
 
     /** Breaks the line into rows. A continuation lines up with the table column that it continues, if there is one. */
     List<Line> rows(int columns) {
+        if (style == Style.COMMAND) {
+            return continuedRows(columns);
+        }
         return new WordWrap(columns, WCWidth::wcwidth)
                 .rows(text, row -> continuationIndent(row, columns)).stream()
                         .map(row -> new Line(style, row))
                         .toList();
+    }
+
+    /** A backslash joins a row to the next. It follows a space, unless the row ends within a word. */
+    private List<Line> continuedRows(int columns) {
+        var rows = new ArrayList<Line>();
+        String rest = text;
+        for (String row : new WordWrap(columns - 2, WCWidth::wcwidth).rows(text, 0)) {
+            rest = rest.stripLeading().substring(row.length());
+            String ending = rest.startsWith(" ") ? " \\" : "\\";
+            rows.add(aside(rest.isBlank() ? row : row + ending));
+        }
+        return rows;
     }
 
     private static int continuationIndent(String row, int columns) {

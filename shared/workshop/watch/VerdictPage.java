@@ -37,7 +37,7 @@ final class VerdictPage {
                 .map(Judgement.Problem::anomaly)
                 .allMatch(AnomalyTrait.FOUND_IN_SOURCE::appliesTo)) {
             lines.add(Line.BLANK);
-            lines.add(Line.aside("Replay: " + failed.replay()));
+            lines.add(Line.command("Replay: " + failed.replay()));
         }
         if (explained.canDebug()) {
             lines.add(Line.aside("Add --debug to step through this run in your IDE."));

@@ -85,6 +85,18 @@ class DrawnRunsTest {
         }
     }
 
+    /** Otherwise a node that sends one transaction at a time would still be catching up at the final reads. */
+    @Test
+    void aRoundTripPerOperationFitsIntoARunAndItsQuietSeconds() {
+        for (Options run : runs(plan("6c").drawnRuns(0))) {
+            double seconds = run.timeLimit().toMillis() / 1e3;
+            double backlogSeconds = run.rate() * seconds * 2 * run.latencyMillis() / 1e3;
+
+            // The options are rounded to two digits.
+            assertTrue(backlogSeconds <= 1.2 * (seconds + 10), run::toString);
+        }
+    }
+
     @Test
     void anotherBlockHasAsManyRunsOfOtherShapes() {
         List<Options> own = runs(plan("4").drawnRuns(0));

@@ -59,7 +59,17 @@ class LayoutTest {
                 .get(22)
                 .toString();
 
-        assertTrue(row.endsWith("more seeds  " + end), row);
+        assertTrue(row.endsWith("other runs  " + end), row);
+    }
+
+    @Test
+    void aWrappedCommandCanBePasted() {
+        List<Line> rows = Line.command("./jbang check src/a/long/path/Stage2.java --seed 7")
+                .rows(20);
+
+        assertEquals(
+                List.of("./jbang check \\", "src/a/long/path/St\\", "age2.java --seed 7"),
+                rows.stream().map(Line::text).toList());
     }
 
     @Test
