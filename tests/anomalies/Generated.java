@@ -104,6 +104,7 @@ record Generated(AnomalyCatalog catalog) {
     String withRules(String source) {
         String block = catalog.entries().stream()
                 .flatMap(entry -> entry.rule().map(rule -> entry.name() + ": " + rule).stream())
+                .map(line -> line.length() <= 110 ? line : line.replaceFirst("^.{1,108} ", "$0\\\\\n"))
                 .collect(joining("\n", "", "\n\"\"\";"))
                 .indent(8);
         return source.replaceFirst("(?s)(?<=\"\"\"\n).*?\"\"\";\n", Matcher.quoteReplacement(block));

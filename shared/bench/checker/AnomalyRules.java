@@ -46,30 +46,40 @@ public final class AnomalyRules {
         nothing-read: Reads must return the values that were written.
         nothing-shared: A write through one node must become readable on the others.
         G0: The writes of transactions must take effect in the same order on every key.
-        G0-process: The writes of transactions must take effect in the same order on every key. Each client's transactions count in the order in which it made them.
-        G0-realtime: The writes of transactions must take effect in the same order on every key. A transaction that finished before another began must come first.
+        G0-process: The writes of transactions must take effect in the same order on every key. Each client's \
+        transactions count in the order in which it made them.
+        G0-realtime: The writes of transactions must take effect in the same order on every key. A transaction that \
+        finished before another began must come first.
         cyclic-versions: The values of a key must follow each other in a single order.
         G1b: Other transactions may see only the last value that a transaction writes to a key.
         G1c: Transactions must not read or overwrite each other's writes in a cycle.
-        G1c-process: Transactions must not read or overwrite each other's writes in a cycle. Each client's transactions count in the order in which it made them.
+        G1c-process: Transactions must not read or overwrite each other's writes in a cycle. Each client's \
+        transactions count in the order in which it made them.
         G1c-realtime: A client must not read a write before it was made, or before a write that it depends on.
         dirty-update: A committed write must not build on the write of an aborted transaction.
         duplicate-elements: An append must take effect at most once.
         incompatible-order: All reads of a list must agree on the order of its elements.
         G-single-item: A transaction must not miss the write of another that comes before it.
-        G-single-item-process: A transaction must not miss the write of another that comes before it. Each client's transactions count in the order in which it made them.
-        G-single-item-realtime: A transaction must not miss the write of another that comes before it. A transaction that finished before another began must come first.
+        G-single-item-process: A transaction must not miss the write of another that comes before it. Each client's \
+        transactions count in the order in which it made them.
+        G-single-item-realtime: A transaction must not miss the write of another that comes before it. A transaction \
+        that finished before another began must come first.
         G-nonadjacent-item: All transactions must read from snapshots of one sequence of commits.
-        G-nonadjacent-item-process: All transactions must read from snapshots of one sequence of commits. Each client's transactions count in the order in which it made them.
-        G-nonadjacent-item-realtime: All transactions must read from snapshots of one sequence of commits. A transaction that finished before another began must come first.
+        G-nonadjacent-item-process: All transactions must read from snapshots of one sequence of commits. Each \
+        client's transactions count in the order in which it made them.
+        G-nonadjacent-item-realtime: All transactions must read from snapshots of one sequence of commits. A \
+        transaction that finished before another began must come first.
         G2-item: The result must equal that of running the transactions one at a time.
-        G2-item-process: The result must equal that of running the transactions one at a time. Each client's transactions count in the order in which it made them.
-        G2-item-realtime: The result must equal that of running the transactions one at a time. A transaction that finished before another began must come first.
+        G2-item-process: The result must equal that of running the transactions one at a time. Each client's \
+        transactions count in the order in which it made them.
+        G2-item-realtime: The result must equal that of running the transactions one at a time. A transaction that \
+        finished before another began must come first.
         lost-update: Two transactions must not both update the same version of a key.
         fractured-read: A transaction must see all of another's writes, or none of them.
         observed-transaction-vanishes: Once a transaction has seen part of another, it must see the rest.
         causality-violation: A transaction that sees a write must also see the writes that led to it.
-        causality-violation-process: A transaction that sees a write must also see the writes that led to it. Each client's transactions count in the order in which it made them.
+        causality-violation-process: A transaction that sees a write must also see the writes that led to it. Each \
+        client's transactions count in the order in which it made them.
         two leaders: A term has at most one leader, and a node may name only the leader of its current term.
         no leader: A majority of nodes that can reach each other must elect a leader.
         unstable leader: The nodes must keep their leader for as long as nothing fails.
@@ -78,7 +88,8 @@ public final class AnomalyRules {
         null read: A read of a missing key must be answered with error 20, not with null.
         broken rule: Each step of a node must follow the rules of its protocol.
         no failover: A connected majority must serve requests while the other nodes are cut off, paused or down.
-        members not replaced: Once the faults are over, every change of members must succeed, and the new members must serve.
+        members not replaced: Once the faults are over, every change of members must succeed, and the new members \
+        must serve.
         no catch-up: A new node must have the data before it becomes a member.
         forbidden service: From stage 8 on, the nodes must not use Maelstrom's services.
         stranded shard: After the faults, every shard must serve its keys and be able to move.
@@ -86,13 +97,15 @@ public final class AnomalyRules {
         false move: A move may be confirmed only if its target group has served the shard.
         needless abort: A transaction across shards must commit when nothing competes with it.
         leftover data: A group must delete a shard from its files once the shard has moved away.
-        node failure: A node must keep running, yield, keep its invariants, print only messages, and not flood the network.
+        node failure: A node must keep running, yield, keep its invariants, print only messages, and not flood the \
+        network.
         exception: Handlers and timers must not throw exceptions that nothing catches.
         never ok: Every type of request must succeed at least once.
         malformed answer: A reply must have the form that the protocol requires.
         malformed error: An error reply must have an integer code.
         unavailable: The required share of requests must succeed, even during faults.
-        mostly unanswered: At least half of the requests of each type must get a reply, without faults and at a latency of up to 5 ms.
+        mostly unanswered: At least half of the requests of each type must get a reply, without faults and at a \
+        latency of up to 5 ms.
         unresponsive: A node must reply to requests while no fault is active.
         out of service: A node must serve every type of request again soon after the last fault.
         stray message: A client may receive only replies to its own requests.

@@ -150,7 +150,7 @@ public final class ExplanationText {
     }
 
     /** The heading names a missed limit, and a node failure names its own invariant or assertion. */
-    private static Optional<String> rule(Explanation explanation) {
+    public static Optional<String> rule(Explanation explanation) {
         if (explanation.overrun() != null || explanation.anomaly().equals(Outcome.NODE_FAILURE)) {
             return Optional.empty();
         }

@@ -34,7 +34,8 @@ import sim.event.Place;
  * names the user's line.
  *
  * <p>Where the judge can trace a wrong value through all of the node's code, it adds the table only if that trace shows
- * no cause and no deciding step. Unless an invariant broke, that table has only the rows that fit the screen and add to the trace.
+ * no cause and no deciding step. Unless an invariant broke, that table has only the rows that fit the screen and
+ * add to the trace.
  */
 record FieldTable(String occasion, List<Row> rows) {
     static final FieldTable EMPTY = new FieldTable("", List.of());

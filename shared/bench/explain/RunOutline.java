@@ -31,11 +31,12 @@ final class RunOutline {
         this.graph = graph;
     }
 
-    static List<Integer> of(EventGraph graph, List<TracedOperation> evidence) {
+    /** @param marks messages are shown up to the last of these events, so that no repetition seems to stop before it */
+    static List<Integer> of(EventGraph graph, List<TracedOperation> evidence, List<Integer> marks) {
         var outline = new RunOutline(graph);
         int end = outline.end(evidence);
         outline.addRequests(evidence, end);
-        outline.addServerMessages(end);
+        outline.addServerMessages(marks.stream().reduce(end, Math::max));
         return IntStream.range(0, graph.size())
                 .filter(outline::includes)
                 .boxed()

@@ -19,9 +19,9 @@ public final class Shortening {
     private static final Pattern PART =
             Pattern.compile("(?s).{0,47}?(?:, ?|(?<![a-zA-Z:]|\\[\\w{1,20}) |.$)|.{1,47} |.{1,48}");
 
-    /** A number or an id, but not the name of a node or a client, or a time. */
-    private static final Pattern VALUE =
-            Pattern.compile("(?<![\\w-])(?![nc]\\d+(?![\\w-]))[\\w-]*\\d[\\w-]*+(?!\\.\\d| m?s\\b)");
+    /** A number or an id, but not the name of a node or a client, a time, or an index as in {@code value[0]}. */
+    private static final Pattern VALUE = Pattern.compile(
+            "(?<![\\w-])(?<!\\w\\[(?=\\d\\]))(?![nc]\\d+(?![\\w-]))[\\w-]*\\d[\\w-]*+(?!\\.\\d| m?s\\b)");
 
     private final String text;
     private final List<MatchResult> parts;

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  *       applied it or a newer fault dropped it.
  *   <li>No event has two rows.
  *   <li>A row with "5 times" hides no repeat that did something new: none had another result, changed a field that the
- *       one before it left alone, overwrote another's change, or came after a crash of either end.
+ *       one before it left alone, overwrote another's change, or came after a crash of either end. If a
+ *       timer goes on sending the message, the fold lasts until the last marked row.
  *   <li>At each message and step, exactly those faults are in force that have begun above it and not ended. The end of a
  *       fault never claims a recovery while a like fault is in force.
  *   <li>If a message in the trace arrives late or a second time, and changes a node, that arrival has its own row.
@@ -57,17 +58,16 @@ final class Timeline {
                 .flatMap(id -> graph.taskOf(id).flatMap(TracedTask::origin).stream())
                 .filter(graph.mainRequests()::contains)
                 .map(TracedMessage::sent);
-        var rows = new TraceRows(
-                graph,
-                Stream.of(finding.culprits().stream(), requests, found.stream(), origins)
-                        .flatMap(ids -> ids)
-                        .toList());
+        List<Integer> marks = Stream.of(finding.culprits().stream(), requests, found.stream(), origins)
+                .flatMap(ids -> ids)
+                .toList();
+        var rows = new TraceRows(graph, marks);
         // In a busy run, the neighbours of a row have nothing to do with it.
         boolean isBusy = !isShrunk && graph.operations().size() > RowSelection.MAX_ROWS;
         if (isBusy || graph.messages().size() > MAX_MESSAGES) {
             return new RowSelection(graph, rows, rows.marked()).excerpt(false);
         }
-        return new RowSelection(graph, rows, rows.of(RunOutline.of(graph, failed.evidence()))).fitted();
+        return new RowSelection(graph, rows, rows.of(RunOutline.of(graph, failed.evidence(), marks))).fitted();
     }
 
     /**
@@ -77,7 +77,7 @@ final class Timeline {
      */
     static List<Line> around(List<Row> steps, List<Integer> marks, EventGraph graph) {
         var traceRows = new TraceRows(graph, marks);
-        var rows = new ArrayList<>(traceRows.of(RunOutline.of(graph, List.of())));
+        var rows = new ArrayList<>(traceRows.of(RunOutline.of(graph, List.of(), marks)));
         rows.addAll(steps);
         rows.sort(Comparator.comparing(Row::position));
         return new RowSelection(graph, traceRows, rows).fitted();

@@ -125,6 +125,13 @@ class TimelineTest {
                 Shortening.of(log, 46, "n1 returned 742 twice at 5.5 ms"));
     }
 
+    @Test
+    void anIndexInTheVerdictIsNoValueToKeep() {
+        String error = "error 13: Cannot cast ArrayList to Entry, through the reference chain List12[0]->ArrayList";
+
+        assertEquals(Shortening.of(error, 46, ""), Shortening.of(error, 46, "n0 could not read `value[0]`"));
+    }
+
     /** Checks the promise for a whole run, and returns its trace with single spaces. */
     private static String trace(
             Supplier<Node> nodes, Trial trial, long seed, Function<EventGraph, List<Integer>> marks) {

@@ -3,6 +3,7 @@ package bench.report.html;
 import static bench.report.html.RunData.NONE;
 
 import bench.explain.Explanation;
+import bench.explain.ExplanationText;
 import java.util.List;
 
 /** Ties an explanation to the events of the report. */
@@ -30,6 +31,7 @@ final class ExplanationEncoder {
                 explanation.anomaly(),
                 explanation.why(),
                 explanation.experiments(),
+                ExplanationText.rule(explanation).orElse(null),
                 explanation.advice(),
                 timeline,
                 culprits,

@@ -194,6 +194,7 @@ record RunData(
             String anomaly,
             String why,
             List<String> experiments,
+            String rule,
             String advice,
             List<Moment> timeline,
             List<Integer> culprits,

@@ -1,5 +1,6 @@
 package bench.explain.story;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.check.CheckRequest;
@@ -137,6 +138,22 @@ class TracePromiseTest {
                         "lastApplied = saved.lastIncludedIndex();",
                         "lastApplied = Math.max(lastApplied, saved.lastIncludedIndex());"));
         assertKeptAndShows(request, 7, "receives a copy of install_snapshot");
+    }
+
+    /** The checker's evidence is only the send, and the diagnosis marks a poll of the final phase, ten seconds later. */
+    @FullRun
+    @Test
+    void aTimersMessagesGoOnUntilTheLastMarkedRow() throws SourceProblem {
+        Path node = Path.of("tests", "bench", "explain", "nodes", "log-no-lamport-step.java");
+        String options =
+                "--workload kafka --node-count 2 --concurrency 2n --rate 5700 --time-limit 0.001 --key-count 2";
+
+        Found found = explain(request(node, List.of(options.split(" "))).with(SeedChoice.only(2)))
+                .orElseThrow();
+
+        TracePromise.assertKeptBy(found);
+        String text = String.join("\n", ExplanationText.of(found.explanation()));
+        assertTrue(text.matches("(?s).*times, until (19\\.9|20\\.0) s.*>  20\\.0 s .*"), text);
     }
 
     private static void assertKeptAndShows(CheckRequest request, long stressSeed, String words) throws SourceProblem {

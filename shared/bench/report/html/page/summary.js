@@ -45,7 +45,7 @@ function figures(run) {
   return parts;
 }
 
-function showExplanation(explorer, { why, experiments, advice, timeline, lines, costs }) {
+function showExplanation(explorer, { why, experiments, rule, advice, timeline, lines, costs }) {
   byId("explanation").hidden = false;
   const [statement, ...details] = why.split("\n");
   const steps = details.filter(line => !line.startsWith("  "));
@@ -55,6 +55,7 @@ function showExplanation(explorer, { why, experiments, advice, timeline, lines, 
     steps.length > 0 && element("ul", {}, steps.map(step => element("li", {}, withCode(step)))),
     fields.length > 0 && [element("p", {}, withCode(caption)), element("pre", { tabindex: 0 }, fields.join("\n"))],
     experiments.length > 0 && element("p", {}, element("b", {}, "Tested: "), experiments.join(" ")),
+    rule && element("p", {}, element("b", {}, "Rule: "), withCode(rule)),
     advice && element("p", { class: "advice" }, withCode(advice)));
   setChildren(byId("timeline"),
     costs.map(cost => timelineRow(explorer, {
