@@ -28,6 +28,8 @@ import bench.source.SourceProblem;
 import bench.support.UserError;
 import brokercheck.BrokerCheck;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -104,14 +106,22 @@ final class CheckPrinter {
         return result;
     }
 
-    /** Says once what the checks that passed have left out. */
+    /** Says once what the checks that passed have left out, and names them unless that holds for every row. */
     void printOmissions(List<Checked> checked) {
-        checked.stream()
-                .map(Checked::result)
-                .filter(result -> result.verdict() == Verdict.PASS)
-                .flatMap(result -> Omission.note(result.request()).stream())
-                .distinct()
-                .forEach(note -> print("    " + note));
+        var namesByNote = new LinkedHashMap<String, List<String>>();
+        for (Checked each : checked) {
+            CheckRequest request = each.result().request();
+            if (each.result().verdict() == Verdict.PASS) {
+                Omission.note(request)
+                        .ifPresent(note -> namesByNote
+                                .computeIfAbsent(note, _ -> new ArrayList<>())
+                                .add(request.target().name()));
+            }
+        }
+        namesByNote.forEach((note, names) -> {
+            String scope = names.size() == checked.size() ? "" : ". This applies to " + String.join(", ", names);
+            print("    " + note + scope);
+        });
     }
 
     private void printStressNote(Run decisive) {

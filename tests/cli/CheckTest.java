@@ -42,6 +42,14 @@ final class CheckTest {
     }
 
     @Test
+    void anOmissionNamesItsRowsUnlessItHoldsForAll() {
+        assertEquals(
+                List.of("    left out: the small runs and the rest of a plain check. To get them, remove --seed."
+                        + " This applies to 1"),
+                Check.line("check 1 " + WRONG_ECHO + " --seed 1").linesWith("left out"));
+    }
+
+    @Test
     void aLineTellsTheLag() {
         var line = Check.shortly("5a").tableLines().getLast();
         assertTrue(line.matches("5a +pass .* max lag \\d+ +\\d+\\.\\d"), line);
