@@ -296,6 +296,15 @@ class HttpContractTest {
     }
 
     @Test
+    void theReplyToAMalformedUrlSaysThatTheConnectionCloses() throws IOException {
+        try (var client = broker.startSlowPost("/topics/a%00b/records", "")) {
+            client.shutdownOutput();
+            var reply = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertTrue(reply.startsWith("HTTP/1.1 400") && reply.contains("\r\nConnection: close\r\n"), reply);
+        }
+    }
+
+    @Test
     void theLimitsOnSizeAreExact() throws IOException {
         String path = "/topics/" + "t".repeat(100) + "/records";
         broker.post(path, append(1, "\u00e9".repeat(128 << 10))).assertOk();

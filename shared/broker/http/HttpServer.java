@@ -123,6 +123,8 @@ public final class HttpServer implements AutoCloseable {
         String detail = "The request is not valid HTTP: " + request.getAttribute(ErrorHandler.ERROR_MESSAGE) + ".";
         Problem problem = status == 500 ? internalError() : new Problem(status, "bad-request", detail);
         response.getHeaders().put("Content-Type", Problem.CONTENT_TYPE);
+        // After a malformed URL, Jetty closes the connection without saying so, and a client would reuse it.
+        response.getHeaders().put("Connection", "close");
         response.write(true, ByteBuffer.wrap(Json.line(problem.document())), callback);
         return true;
     }
