@@ -106,7 +106,7 @@ final class CheckPrinter {
         return result;
     }
 
-    /** Says once what the checks that passed have left out, and names them unless that holds for every row. */
+    /** Prints what the passing checks left out, each note once. A note for only some of the rows names those rows. */
     void printOmissions(List<Checked> checked) {
         var namesByNote = new LinkedHashMap<String, List<String>>();
         for (Checked each : checked) {
@@ -119,7 +119,9 @@ final class CheckPrinter {
             }
         }
         namesByNote.forEach((note, names) -> {
-            String scope = names.size() == checked.size() ? "" : ". This applies to " + String.join(", ", names);
+            String scope = names.size() == checked.size()
+                    ? ""
+                    : ". This applies only to these rows: " + String.join(", ", names);
             print("    " + note + scope);
         });
     }

@@ -42,10 +42,10 @@ final class CheckTest {
     }
 
     @Test
-    void anOmissionNamesItsRowsUnlessItHoldsForAll() {
+    void anOmissionInOnlySomeRowsNamesThem() {
         assertEquals(
                 List.of("    left out: the small runs and the rest of a plain check. To get them, remove --seed."
-                        + " This applies to 1"),
+                        + " This applies only to these rows: 1"),
                 Check.line("check 1 " + WRONG_ECHO + " --seed 1").linesWith("left out"));
     }
 

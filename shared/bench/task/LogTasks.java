@@ -53,8 +53,8 @@ public final class LogTasks {
                     + " receive messages, but Maelstrom's stop after ten seconds."),
             allows("A message may take until the final polls to appear, and a commit may take as long to reach other"
                     + " clients."),
-            notChecked("A deliberate commit of an old offset, or a deliberate poll from far beyond the end of a log."
-                    + " Clients commit only what they have just polled."),
+            notChecked("A deliberate commit of an old offset. Clients commit only what they have just polled."),
+            notChecked("A poll from an offset far beyond the end of a log."),
             notChecked("Messages other than integers, and keys that a poll returns unasked."));
 
     private LogTasks() {}
