@@ -2,8 +2,8 @@ package scenarios;
 
 import bench.check.CheckRequest;
 import bench.check.Checks;
-import bench.check.SeedChoice;
 import bench.check.Subject;
+import bench.plan.SeedChoice;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.SourceProblem;

@@ -5,10 +5,11 @@ import bench.check.CheckResult;
 import bench.check.Plan;
 import bench.check.RunLimit;
 import bench.check.SearchCheck;
-import bench.check.SeedChoice;
-import bench.check.StressRuns;
 import bench.check.Subject;
 import bench.check.Target;
+import bench.plan.Mode;
+import bench.plan.SeedChoice;
+import bench.plan.StressRuns;
 import bench.report.Table;
 import bench.run.Arguments;
 import bench.run.Stage;
@@ -190,11 +191,11 @@ final class CheckCommand extends Verb {
         verbosity.requireCompatible();
     }
 
-    private CheckRequest.Mode mode() {
+    private Mode mode() {
         if (allRuns) {
-            return CheckRequest.Mode.VERIFICATION;
+            return Mode.VERIFICATION;
         }
-        return stress ? CheckRequest.Mode.STRESS : CheckRequest.Mode.DEFAULT;
+        return stress ? Mode.STRESS : Mode.DEFAULT;
     }
 
     private boolean isBroker() {

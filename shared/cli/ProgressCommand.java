@@ -1,6 +1,6 @@
 package cli;
 
-import bench.check.CheckRequest.Mode;
+import bench.plan.Mode;
 import bench.report.Excerpt;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;

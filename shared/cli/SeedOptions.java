@@ -1,7 +1,7 @@
 package cli;
 
-import bench.check.SeedChoice;
 import bench.check.StopRule;
+import bench.plan.SeedChoice;
 import bench.support.UserError;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -1,6 +1,6 @@
 package cli;
 
-import bench.check.CheckRequest.Mode;
+import bench.plan.Mode;
 import bench.source.NodeSource;
 import workshop.Verifier;
 import workshop.exercise.Exercise;

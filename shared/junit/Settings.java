@@ -1,6 +1,6 @@
 package junit;
 
-import bench.check.SeedChoice;
+import bench.plan.SeedChoice;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

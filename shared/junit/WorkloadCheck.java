@@ -1,17 +1,17 @@
 package junit;
 
 import bench.check.CheckRequest;
-import bench.check.CheckRequest.Mode;
 import bench.check.CheckResult;
 import bench.check.Checks;
 import bench.check.Explanations;
 import bench.check.Monitor;
 import bench.check.Run;
-import bench.check.SeedChoice;
-import bench.check.StressRuns;
 import bench.check.Subject;
 import bench.check.Target;
 import bench.checker.linearizable.StateMachine;
+import bench.plan.Mode;
+import bench.plan.SeedChoice;
+import bench.plan.StressRuns;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Stage;

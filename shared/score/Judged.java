@@ -2,9 +2,9 @@ package score;
 
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
-import bench.check.Phase;
 import bench.check.Plan;
 import bench.check.Subject;
+import bench.plan.Phase;
 import bench.run.Outcome;
 import bench.run.Trial;
 import bench.run.Verdict;

@@ -34,7 +34,7 @@ class PipelineTest {
         assertEquals(Set.of("bench.check.Checks", "bench.search.Search"), usersOf("bench.run.Seeds."));
         assertEquals(
                 Set.of("bench.check.Plan"),
-                usersOf("bench.run.DefaultSeeds.|bench.check.(StressRuns|RunSeries).<init>"));
+                usersOf("bench.plan.DefaultSeeds.|bench.check.(StressRuns|RunSeries).<init>"));
     }
 
     @Test

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static testing.Texts.assertContains;
 
-import bench.run.DefaultSeeds;
+import bench.plan.DefaultSeeds;
 import bench.run.Opinions;
 import bench.run.Trial;
 import java.io.IOException;

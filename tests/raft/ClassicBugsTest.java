@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.CheckRequest;
 import bench.check.Checks;
-import bench.check.SeedChoice;
 import bench.check.Subject;
 import bench.check.Target;
+import bench.plan.SeedChoice;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.CheckRequest;
 import bench.check.Checks;
-import bench.check.SeedChoice;
 import bench.check.Subject;
+import bench.plan.SeedChoice;
 import bench.run.Limits;
 import bench.run.Stage;
 import bench.source.SourceProblem;

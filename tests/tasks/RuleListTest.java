@@ -3,13 +3,14 @@ package tasks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.check.CheckRequest;
-import bench.check.Phase;
 import bench.check.Plan;
 import bench.check.Subject;
 import bench.check.Target;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.checker.txn.ConsistencyModels;
+import bench.plan.Mode;
+import bench.plan.Phase;
 import bench.run.Limits;
 import bench.run.Proof;
 import bench.run.Ruling;
@@ -60,7 +61,7 @@ class RuleListTest {
         CheckRequest request =
                 CheckRequest.of(Subject.simulated(target, anyNode), List.of()).strict();
 
-        for (CheckRequest.Mode mode : List.of(CheckRequest.Mode.DEFAULT, CheckRequest.Mode.EXERCISE)) {
+        for (Mode mode : List.of(Mode.DEFAULT, Mode.EXERCISE)) {
             for (Plan.Batch batch : Plan.of(request.with(mode)).batches()) {
                 boolean hasOneKindOfRun = batch.phase() == Phase.SMALL_RUNS;
                 for (long seed : hasOneKindOfRun ? Matrix.named(batch.seeds(), ".") : batch.seeds()) {

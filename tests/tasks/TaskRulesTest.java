@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.check.CheckRequest;
-import bench.check.Phase;
 import bench.check.Plan;
 import bench.check.Subject;
 import bench.check.Target;
+import bench.plan.Phase;
 import bench.run.Stage;
 import bench.run.Stages;
 import bench.run.Trial;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static workshop.Workspaces.exercise;
 
-import bench.check.Phase;
+import bench.plan.Phase;
 import bench.process.Children;
 import bench.support.UserError;
 import java.io.IOException;

@@ -7,6 +7,7 @@ import bench.checker.Anomaly.Severity;
 import bench.checker.AnomalyTrait;
 import bench.explain.Obstacles;
 import bench.explain.limits.MissedLimit;
+import bench.plan.Phase;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
@@ -16,6 +17,7 @@ import bench.run.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -90,6 +92,21 @@ final class BusyMachine {
     /** Whether a repeat of this undecided run can fail although the machine stays busy. */
     static boolean missesValues(Run undecided) {
         return undecided.outcome().anomalies().stream().anyMatch(BusyMachine::isMissingValue);
+    }
+
+    /** A small run finds a race by its timing. The start of the other runs slows down the first few on any machine. */
+    static Optional<String> leftOut(CheckRequest request, Stream<Run> runs) {
+        List<Run> small = runs.filter(run -> run.phase() == Phase.SMALL_RUNS && !request.isSimulated())
+                .toList();
+        boolean wereMostBusy = 2 * small.stream().filter(Run::hadHeavyLoad).count() > small.size();
+        long hindered = small.stream()
+                .filter(run -> (wereMostBusy && run.hadHeavyLoad())
+                        || run.outcome().stats().invocations() == 0)
+                .count();
+        String text =
+                "left out: " + hindered + " of the small runs, because the machine was busy or their nodes did not"
+                        + " start. They need an idle machine, and heavy nodes also need --jobs 1";
+        return hindered == 0 ? Optional.empty() : Optional.of(text);
     }
 
     static String seenIn(Outcome outcome) {

@@ -1,10 +1,14 @@
 package bench.check;
 
+import bench.plan.Mode;
+import bench.plan.PlanRequest;
+import bench.plan.SeedChoice;
 import bench.run.ProcessFaults;
 import bench.run.RunOptions;
-import bench.run.Strictness;
+import bench.run.Stage;
 import bench.run.Trial;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a caller wants judged. {@link Plan#of} decides which runs that takes.
@@ -23,26 +27,7 @@ public record CheckRequest(
         StopRule stop,
         boolean inspectsNode,
         boolean keepsHistories,
-        List<RunLimit> limits) {
-
-    /** The kinds of run that a caller can ask for. */
-    public enum Mode {
-        /** What {@code check} does by default, which depends on the stage and the options. */
-        DEFAULT,
-        /** The request's trials, and no others. */
-        OFFICIAL,
-        /** Stress runs in place of the trials. */
-        STRESS,
-        /** What an exercise must pass in the workshop, the cheapest runs first. */
-        EXERCISE,
-        /** The runs of an exercise, with all the seeds that {@code check} gives them. */
-        VERIFICATION;
-
-        /** Whether the options define the task, so that they leave out no kind of run. */
-        boolean isWorkshop() {
-            return this == EXERCISE || this == VERIFICATION;
-        }
-    }
+        List<RunLimit> limits) implements PlanRequest {
 
     /** Returns the request of a plain {@code check} with these options. */
     public static CheckRequest of(Subject subject, List<String> options) {
@@ -107,29 +92,35 @@ public record CheckRequest(
                 subject, trials, options, mode, seeds, stop, inspectsNode, keepsHistories, List.copyOf(added));
     }
 
-    /** Returns the request of a plain check, at the same strictness and with no limits. */
-    CheckRequest withoutOptions() {
-        List<Trial> plain = target().trials(List.of()).stream()
-                .map(trial -> trial.with(strictness()))
-                .toList();
-        return new CheckRequest(subject, plain, RunOptions.NONE, mode, seeds, stop, false, keepsHistories, List.of());
-    }
-
-    /** Returns the run that these options select, as far as the subject can make it. */
-    Trial trial(RunOptions selected) {
-        Trial trial = target().trials(selected.words()).getFirst();
-        return isSimulated() ? trial : ProcessFaults.restrict(trial, selected.words());
-    }
-
-    boolean isSimulated() {
-        return subject.simulator().isPresent();
-    }
-
     public Target target() {
         return subject.target();
     }
 
-    Strictness strictness() {
-        return trials.getFirst().strictness();
+    @Override
+    public Optional<Stage> stage() {
+        return target().stage();
+    }
+
+    @Override
+    public List<Trial> trials(RunOptions selected) {
+        return target().trials(selected.words()).stream()
+                .map(trial -> isSimulated() ? trial : ProcessFaults.restrict(trial, selected.words()))
+                .map(trial -> trial.with(strictness()))
+                .toList();
+    }
+
+    @Override
+    public boolean hasLimits() {
+        return !limits.isEmpty();
+    }
+
+    @Override
+    public boolean isSimulated() {
+        return subject.simulator().isPresent();
+    }
+
+    @Override
+    public int parallelism() {
+        return subject.runner().parallelism();
     }
 }

@@ -3,6 +3,8 @@ package bench.check;
 import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.check.StopRule.When;
+import bench.plan.Phase;
+import bench.plan.RunSeries;
 import bench.run.OutOfMemory;
 import bench.run.Outcome;
 import bench.run.Proof;
@@ -70,7 +72,7 @@ public final class Checks {
         } else {
             runPhases(_ -> true, Turn.ALONE);
         }
-        Omission.byLoad(request, runsSoFar()).ifPresent(remarks::add);
+        BusyMachine.leftOut(request, runsSoFar()).ifPresent(remarks::add);
         Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
         return new CheckResult(
                 request,

@@ -5,6 +5,7 @@ import bench.explain.Investigation;
 import bench.explain.Investigation.Found;
 import bench.explain.WireInvestigation;
 import bench.explain.experiment.Replays;
+import bench.plan.Phase;
 import bench.run.Failure;
 import bench.run.Simulation;
 import bench.shrink.Shrinker;

@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.plan.Phase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;

@@ -1,5 +1,7 @@
 package bench.check;
 
+import bench.plan.Phase;
+import bench.plan.RunKind;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.RunOptions;
@@ -20,7 +22,7 @@ import java.util.Optional;
  * @param options the options of {@code check} that, with {@code --seed}, replay it
  * @param load is present if the machine was busy
  */
-public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, Outcome outcome, Optional<Load> load) {
+public record Run(Phase phase, RunKind kind, boolean isMain, Trial trial, RunOptions options, Outcome outcome, Optional<Load> load) {
     public long seed() {
         return outcome.seed();
     }
@@ -66,6 +68,7 @@ public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, 
                 .findFirst()
                 .map(missed -> new Run(
                         phase,
+                        kind,
                         isMain,
                         trial,
                         options.followedBy(RunLimit.addedTo(List.of(), limits)),
@@ -75,7 +78,7 @@ public record Run(Phase phase, boolean isMain, Trial trial, RunOptions options, 
     }
 
     Run with(Outcome other) {
-        return new Run(phase, isMain, trial, options, other, load);
+        return new Run(phase, kind, isMain, trial, options, other, load);
     }
 
     /**

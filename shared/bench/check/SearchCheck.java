@@ -1,6 +1,10 @@
 package bench.check;
 
 import bench.checker.Anomaly;
+import bench.plan.Mode;
+import bench.plan.Phase;
+import bench.plan.RunKind;
+import bench.plan.SeedChoice;
 import bench.run.Failure;
 import bench.run.RunOptions;
 import bench.run.Simulation;
@@ -29,7 +33,7 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
     /** Searches for a time, or else for {@value #DEFAULT_RUNS} runs. The subject must be simulated. */
     public static SearchCheck run(CheckRequest request, Optional<Duration> time, Monitor monitor) {
         Trial trial = request.trials().getFirst();
-        long firstSeed = Plan.of(request.with(CheckRequest.Mode.OFFICIAL))
+        long firstSeed = Plan.of(request.with(Mode.OFFICIAL))
                 .batches()
                 .getFirst()
                 .seeds()
@@ -37,7 +41,7 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
         // An official run checks determinism, because two runs as small as a search's often agree by luck.
         CheckRequest oneRun = CheckRequest.of(
                         request.subject(), List.of(trial), request.options().words())
-                .with(CheckRequest.Mode.OFFICIAL)
+                .with(Mode.OFFICIAL)
                 .with(SeedChoice.only(firstSeed));
         Monitor withoutProgress = Monitor.silent();
         monitor.whenStopped(withoutProgress::stop);
@@ -66,7 +70,7 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
     private static Run asRun(Failure failure, CheckRequest request) {
         String schedule = failure.trial().schedule().orElseThrow().toString();
         RunOptions options = request.options().followedBy(List.of(SCHEDULE, schedule));
-        return new Run(Phase.SEARCH, true, failure.trial(), options, failure.outcome(), Optional.empty());
+        return new Run(Phase.SEARCH, RunKind.OFFICIAL, true, failure.trial(), options, failure.outcome(), Optional.empty());
     }
 
     /** Returns the faults that the user asked for, or else all that the stage must survive. */

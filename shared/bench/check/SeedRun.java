@@ -4,6 +4,8 @@ import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
+import bench.plan.Phase;
+import bench.plan.RunSeries;
 import bench.run.OperationCounts;
 import bench.run.Outcome;
 import bench.run.Proof;
@@ -47,17 +49,21 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
     /** Returns the same seed with one client per node, if that fails too. */
     private Optional<Run> withoutOverlap(Run overlapping) {
         RunOptions options = overlapping.options().with("--concurrency 1n");
-        return make(request.trial(options), options, overlapping.seed())
+        return make(lenientTrial(options), options, overlapping.seed())
                 .map(run -> ruled(run, Proof.SAFETY, Strictness.DEFAULT))
                 .filter(Run::failed);
     }
 
     /** The task allows a slow start, and refusing most requests. So an official run must confirm the finding. */
     private boolean failsOfficially() {
-        return make(request.trial(RunOptions.NONE), RunOptions.NONE, 1)
+        return make(lenientTrial(RunOptions.NONE), RunOptions.NONE, 1)
                 .map(Run::outcome)
                 .filter(outcome -> outcome.failsFor(OperationCounts.NEVER_OK) || outcome.hasNodeFailure())
                 .isPresent();
+    }
+
+    private Trial lenientTrial(RunOptions options) {
+        return request.trials(options).getFirst().with(Strictness.DEFAULT);
     }
 
     private Optional<Run> make(Trial trial, RunOptions options, long seed) {
@@ -81,6 +87,7 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         load.map(Load::asWarning).ifPresent(found::remove);
         var run = new Run(
                 batch.phase(),
+                batch.series().row().kind(),
                 batch.series().isMain(),
                 trial,
                 options,

@@ -1,6 +1,8 @@
 package bench.check;
 
 import bench.checker.Anomaly;
+import bench.plan.Phase;
+import bench.plan.RunSeries;
 import bench.run.Proof;
 import bench.run.Ruling;
 import bench.run.Simulation;
@@ -72,6 +74,7 @@ final class Selection {
                 .toList();
         return new Run(
                 chosen.phase(),
+ chosen.kind(),
                 false,
                 chosen.trial().with(strictness),
                 chosen.options(),

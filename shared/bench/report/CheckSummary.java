@@ -1,7 +1,6 @@
 package bench.report;
 
 import bench.check.CheckResult;
-import bench.check.Phase;
 import bench.check.Run;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
@@ -10,6 +9,7 @@ import bench.checker.Quantiles;
 import bench.checker.txn.ConsistencyModels;
 import bench.explain.Explanation;
 import bench.explain.Investigation.Found;
+import bench.plan.Phase;
 import bench.run.Outcome;
 import bench.run.Outcome.Stats;
 import bench.run.Verdict;

@@ -5,38 +5,31 @@ import bench.task.Rule;
 import bench.task.Task;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import sim.fault.Fault;
 
 /**
  * All that the judge knows of one stage.
  *
  * @param stage its official runs, and the faults that it must survive
- * @param kinds the runs that it gets beside the official and stress runs, in their order
  */
-public record StageDefinition(Stage stage, Task task, List<RunKind> kinds) {
+public record StageDefinition(Stage stage, Task task) {
     static StageDefinition of(Stage stage, List<Rule> rules) {
-        return new StageDefinition(stage, new Task(stage.id(), rules, List.of()), RunKinds.OF_EVERY_STAGE);
+        return new StageDefinition(stage, new Task(stage.id(), rules, List.of()));
     }
 
     /** Applies a method of {@link Stage}, such as {@link Stage#optional}. */
     StageDefinition refined(UnaryOperator<Stage> change) {
-        return new StageDefinition(change.apply(stage), task, kinds);
+        return new StageDefinition(change.apply(stage), task);
     }
 
     StageDefinition excusedBy(Excuse excuse) {
         return refined(view -> view.excusedBy(excuse));
     }
 
-    StageDefinition withRuns(List<RunKind> added) {
-        return new StageDefinition(
-                stage, task, Stream.concat(kinds.stream(), added.stream()).toList());
-    }
-
     /** Judges each step by the rules that the chapters of these stages introduce. */
     StageDefinition withStepRulesOf(String... stages) {
         return new StageDefinition(
-                stage, new Task(stage.id(), task.ownRules(), StepRule.introducedBy(List.of(stages))), kinds);
+                stage, new Task(stage.id(), task.ownRules(), StepRule.introducedBy(List.of(stages))));
     }
 
     /** Returns a paragraph to go before the task's rules, on what the network may do in any run. It may be empty. */
@@ -45,7 +38,7 @@ public record StageDefinition(Stage stage, Task task, List<RunKind> kinds) {
         if (stage.runs().getFirst().with(List.of()).options().nodeCount() > 1) {
             note.append("Even without faults, a message can overtake an earlier one between the same two nodes.\n");
         }
-        if (kinds.stream().anyMatch(RunKind::hasContention)) {
+        if (stage.id().matches("3[b-e]|[456].?")) {
             note.append("Requests can come in bursts, and a message between nodes, or to or from a store, can be"
                             + " up to ")
                     .append(Fault.MAX_CONTENTION_DELAY.toMillis())

@@ -1,14 +1,5 @@
 package bench.run;
 
-import static bench.run.RunKinds.BROADCAST_RACES;
-import static bench.run.RunKinds.COUNTER_RACES;
-import static bench.run.RunKinds.LARGE_BROADCAST_RACES;
-import static bench.run.RunKinds.LOG_RACES;
-import static bench.run.RunKinds.OVERLAPPING;
-import static bench.run.RunKinds.OVERLAPPING_COUNTER_RACES;
-import static bench.run.RunKinds.OVERWRITE_RACES;
-import static bench.run.RunKinds.TRANSACTION_RACES;
-import static bench.run.RunKinds.longAndIdle;
 
 import bench.task.BroadcastTasks;
 import bench.task.CounterTasks;
@@ -58,8 +49,6 @@ public final class Stages {
             " --node-count 9 --concurrency 2n --time-limit 20 --rate 50 --nemesis partition --nemesis-interval 3";
 
     private static final String PARTITIONS = " --nemesis partition";
-    private static final String LONG_TXN = "--rate 200 --time-limit 50 --nemesis-interval 25 --max-writes-per-key 8";
-    private static final String LONG_LOG = "--rate 100 --time-limit 60 --max-writes-per-key 200";
 
     private Stages() {}
 
@@ -67,136 +56,86 @@ public final class Stages {
     static List<StageDefinition> declare() {
         return List.of(
                 stage("1", "Echo", IntroductoryTasks.ECHO, "-w echo --node-count 1 --time-limit 10")
-                        .excusedBy(Excuse.ALWAYS_REPLIES)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(longAndIdle("--time-limit 600"))
-                        .withRuns(RunBudget.ONE_NODE.rows()),
+                        .excusedBy(Excuse.ALWAYS_REPLIES),
                 stage(
                                 "2",
                                 "Unique IDs",
                                 IntroductoryTasks.UNIQUE_IDS,
                                 "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total"
-                                        + PARTITIONS)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(longAndIdle("--time-limit 165"))
-                        .withRuns(RunBudget.IDS.rows()),
+                                        + PARTITIONS),
                 stage(
                                 "3a",
                                 "Broadcast: one node",
                                 BroadcastTasks.ONE_NODE,
                                 "-w broadcast --node-count 1 --time-limit 20 --rate 10")
-                        .excusedBy(Excuse.SINGLE_NODE)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(longAndIdle("--time-limit 120"))
-                        .withRuns(RunBudget.ONE_NODE.rows()),
+                        .excusedBy(Excuse.SINGLE_NODE),
                 stage(
                                 "3b",
                                 "Broadcast: many nodes",
                                 BroadcastTasks.MANY_NODES,
                                 "-w broadcast --node-count 5 --time-limit 20 --rate 10")
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(BROADCAST_RACES)
-                        .withRuns(longAndIdle("--time-limit 120"))
-                        .withRuns(RunBudget.BROADCAST.rows()),
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "3c",
                                 "Broadcast: partitions",
                                 BroadcastTasks.PARTITIONS,
                                 "-w broadcast --node-count 5 --time-limit 20 --rate 10" + PARTITIONS)
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(BROADCAST_RACES)
-                        .withRuns(longAndIdle("--time-limit 120 --nemesis-interval 40"))
-                        .withRuns(RunBudget.BROADCAST.rows()),
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "3d",
                                 "Broadcast: fast, few messages",
                                 BroadcastTasks.FAST,
                                 broadcastWithin(new Limits(30d, 400d, 600d)))
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(LARGE_BROADCAST_RACES)
-                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition"))
-                        .withRuns(RunBudget.LARGE_BROADCAST.rows()),
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "3e",
                                 "Broadcast: fewer messages",
                                 BroadcastTasks.FRUGAL,
                                 broadcastWithin(new Limits(20d, 1000d, 2000d)))
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(LARGE_BROADCAST_RACES)
-                        .withRuns(longAndIdle("--rate 10 --time-limit 60 --nemesis=partition"))
-                        .withRuns(RunBudget.LARGE_BROADCAST.rows()),
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "4",
                                 "Grow-only counter",
                                 CounterTasks.COUNTER,
                                 "-w g-counter --node-count 3 --time-limit 20 --rate 100" + PARTITIONS)
-                        .excusedBy(Excuse.COLD_CACHE)
-                        .withRuns(COUNTER_RACES)
-                        .withRuns(OVERLAPPING)
-                        .withRuns(OVERLAPPING_COUNTER_RACES)
-                        .withRuns(longAndIdle("--time-limit 80"))
-                        .withRuns(RunBudget.COUNTER.rows()),
+                        .excusedBy(Excuse.COLD_CACHE),
                 stage(
                                 "5a",
                                 "Log: one node",
                                 LogTasks.LOG,
                                 "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
-                        .excusedBy(Excuse.SINGLE_NODE)
-                        .withRuns(LOG_RACES)
-                        .withRuns(longAndIdle(LONG_LOG))
-                        .withRuns(RunBudget.LOG.rows()),
+                        .excusedBy(Excuse.SINGLE_NODE),
                 stage(
                                 "5b",
                                 "Log: many nodes",
                                 LogTasks.LOG,
                                 "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
-                        .excusedBy(Excuse.SINGLE_OWNER)
-                        .withRuns(LOG_RACES)
-                        .withRuns(longAndIdle(LONG_LOG))
-                        .withRuns(RunBudget.LOG.rows()),
+                        .excusedBy(Excuse.SINGLE_OWNER),
                 stage(
                                 "5c",
                                 "Log: few messages",
                                 LogTasks.LOG,
                                 "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                        .withRuns(LOG_RACES)
-                        .withRuns(longAndIdle(LONG_LOG))
-                        .withRuns(RunBudget.LOG.rows()),
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "6a",
                                 "Transactions: one node",
                                 TransactionTasks.ONE_NODE,
                                 TXN + " --node-count 1 --consistency-models read-uncommitted")
-                        .excusedBy(Excuse.SINGLE_NODE)
-                        .withRuns(TRANSACTION_RACES)
-                        .withRuns(longAndIdle(LONG_TXN))
-                        .withRuns(RunBudget.TRANSACTIONS.rows()),
+                        .excusedBy(Excuse.SINGLE_NODE),
                 stage(
                                 "6b",
                                 "Transactions: read uncommitted",
                                 TransactionTasks.READ_UNCOMMITTED,
                                 TXN + " --node-count 2 --consistency-models read-uncommitted",
                                 TXN + " --node-count 2 --consistency-models read-uncommitted" + PARTITIONS)
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                        .withRuns(TRANSACTION_RACES)
-                        .withRuns(OVERWRITE_RACES)
-                        .withRuns(longAndIdle(LONG_TXN + " --nemesis=partition"))
-                        .withRuns(RunBudget.TRANSACTIONS.rows()),
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "6c",
                                 "Transactions: read committed",
                                 TransactionTasks.READ_COMMITTED,
                                 TXN + " --node-count 2 --consistency-models read-committed" + PARTITIONS)
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
-                        .withRuns(TRANSACTION_RACES)
-                        .withRuns(OVERWRITE_RACES)
-                        .withRuns(longAndIdle(LONG_TXN))
-                        .withRuns(RunBudget.TRANSACTIONS.rows()),
+                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage("8a", "Raft: leader election", RaftTasks.ELECTION, ELECTION)
                         .refined(stage ->
                                 stage.excusedBy(Excuse.NO_DISK).optional().stressed())

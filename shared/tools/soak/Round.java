@@ -2,8 +2,9 @@ package tools.soak;
 
 import bench.check.CheckRequest;
 import bench.check.Plan;
-import bench.check.SeedChoice;
 import bench.check.Subject;
+import bench.plan.Mode;
+import bench.plan.SeedChoice;
 import bench.run.StressStyle;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +62,8 @@ public final class Round {
         return List.of(
                 usual,
                 longer,
-                usual.with(CheckRequest.Mode.STRESS).with(all),
-                longer.with(CheckRequest.Mode.STRESS).with(two));
+                usual.with(Mode.STRESS).with(all),
+                longer.with(Mode.STRESS).with(two));
     }
 
     /** Only the paced styles follow {@code --nemesis-interval}. */
@@ -76,7 +77,7 @@ public final class Round {
     private static CheckRequest request(Subject subject, List<String> options, long round) {
         return CheckRequest.of(subject, options)
                 .strict()
-                .with(CheckRequest.Mode.OFFICIAL)
+                .with(Mode.OFFICIAL)
                 .with(SeedChoice.only(round))
                 .inspectingNode(false);
     }

@@ -1,7 +1,7 @@
 package workshop.grading;
 
-import bench.check.CheckRequest.Mode;
 import bench.explain.Obstacles;
+import bench.plan.Mode;
 import bench.source.NodeFiles;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;

@@ -8,7 +8,6 @@ import bench.check.Monitor;
 import bench.check.Plan;
 import bench.check.ProcessRunner;
 import bench.check.Run;
-import bench.check.SeedChoice;
 import bench.check.StopRule;
 import bench.check.Subject;
 import bench.check.Target;
@@ -17,6 +16,8 @@ import bench.explain.Investigation.Found;
 import bench.explain.Obstacles;
 import bench.explain.graph.EventGraph;
 import bench.launch.Executable;
+import bench.plan.Mode;
+import bench.plan.SeedChoice;
 import bench.regression.TestFile;
 import bench.report.html.HtmlReport;
 import bench.report.html.ReportedRun;
@@ -124,7 +125,7 @@ public final class ExerciseCheck {
     static CheckRequest request(Subject subject, String arguments, List<String> options) {
         return CheckRequest.of(subject.replayedBy(run -> run.command(arguments + " --strict")), options)
                 .strict()
-                .with(CheckRequest.Mode.EXERCISE)
+                .with(Mode.EXERCISE)
                 .until(StopRule.When.RUN_FAILS);
     }
 

@@ -1,6 +1,7 @@
 package workshop.judge;
 
-import bench.check.Phase;
+import bench.plan.Phase;
+
 
 /**
  * Identifies a failed run of an exercise, so that another JVM can make it again with newer code.

@@ -1,8 +1,8 @@
 package workshop.judge;
 
 import bench.check.CheckResult;
-import bench.check.Phase;
 import bench.check.Run;
+import bench.plan.Phase;
 import bench.report.CheckSummary;
 import bench.report.Excerpt;
 import bench.report.RunDescription;

@@ -1,6 +1,7 @@
 package workshop.judge;
 
-import bench.check.Phase;
+import bench.plan.Phase;
+
 
 /** The steps of judging, from the cheapest to the most thorough. */
 public enum Step {

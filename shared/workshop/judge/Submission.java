@@ -1,6 +1,6 @@
 package workshop.judge;
 
-import bench.check.CheckRequest.Mode;
+import bench.plan.Mode;
 import bench.source.NodeSource;
 import java.nio.file.Path;
 import java.util.List;

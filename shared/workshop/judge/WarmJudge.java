@@ -1,6 +1,6 @@
 package workshop.judge;
 
-import bench.check.CheckRequest;
+import bench.plan.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -247,7 +247,7 @@ public final class WarmJudge implements AutoCloseable {
         if (running == null) {
             return;
         }
-        boolean isVerifying = running.request.submission().mode() == CheckRequest.Mode.VERIFICATION;
+        boolean isVerifying = running.request.submission().mode() == Mode.VERIFICATION;
         Duration maxCpuTime = isVerifying ? MAX_CPU_TIME_TO_VERIFY : MAX_CPU_TIME;
         if (running.isCancelled() && System.nanoTime() - running.killAtNanos.getAsLong() > 0) {
             replaceWorker("The run was cancelled.");

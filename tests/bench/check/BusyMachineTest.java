@@ -8,6 +8,9 @@ import static testing.Texts.assertContains;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
 import bench.history.History;
+import bench.plan.Phase;
+import bench.plan.RunKind;
+import bench.plan.SeedChoice;
 import bench.report.CheckSummary;
 import bench.report.CheckSummary.AnomalyTotal;
 import bench.run.Judge;
@@ -114,7 +117,7 @@ class BusyMachineTest {
         var outcome = new Outcome(1, new History<>(List.of()), opinion, stats, List.of());
         Optional<Load> load = Optional.of(new Load(3, Duration.ZERO, false));
 
-        Run judged = BusyMachine.judge(new Run(Phase.OFFICIAL_RUNS, true, trial, RunOptions.NONE, outcome, load));
+        Run judged = BusyMachine.judge(new Run(Phase.OFFICIAL_RUNS, RunKind.OFFICIAL, true, trial, RunOptions.NONE, outcome, load));
 
         assertEquals(found, judged.outcome().anomalies());
     }

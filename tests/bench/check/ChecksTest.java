@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.check.CheckRequest.Mode;
 import bench.check.StopRule.When;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
 import bench.history.History;
+import bench.plan.Mode;
+import bench.plan.Phase;
+import bench.plan.SeedChoice;
 import bench.report.CheckSummary;
 import bench.report.CheckSummary.AnomalyTotal;
 import bench.run.Judge;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.checker.Anomaly;
+import bench.plan.RunKind;
 import bench.run.Proof;
-import bench.run.RunKind;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -146,8 +146,7 @@ class ContendedRunsTest {
     /** Set 0 has the seeds of a check. */
     private static Optional<Run> firstFailure(CheckRequest request, int set) {
         List<Plan.Batch> contended = Plan.of(request).batches().stream()
-                .filter(batch ->
-                        batch.series().kind().filter(RunKind::hasContention).isPresent())
+                .filter(batch -> batch.series().row().kind() != RunKind.SMALL)
                 .filter(batch -> batch.series().proof() == Proof.SAFETY)
                 .map(batch -> batch.shiftedBy((long) set * batch.seeds().size()))
                 .toList();

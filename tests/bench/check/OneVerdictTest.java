@@ -3,7 +3,7 @@ package bench.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import bench.check.CheckRequest.Mode;
+import bench.plan.Mode;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import cli.Check;

@@ -3,9 +3,13 @@ package bench.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.check.CheckRequest.Mode;
+import bench.plan.Mode;
+import bench.plan.Omission;
+import bench.plan.Phase;
+import bench.plan.RunKind;
+import bench.plan.RunKinds;
+import bench.plan.SeedChoice;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.run.StressStyle;
 import bench.run.Strictness;
 import bench.run.Trial;
@@ -94,7 +98,7 @@ class PlanTest {
         return new Plan(
                 plan.request(),
                 plan.batches().stream()
-                        .filter(batch -> batch.series().kind().isPresent())
+                        .filter(batch -> batch.series().row().firstSeed() > 1)
                         .toList());
     }
 
@@ -153,7 +157,8 @@ class PlanTest {
     @ParameterizedTest
     @MethodSource("stages")
     void noTwoRowsOfAStageShareASeed(String stage) {
-        List<Long> seeds = Stages.find(stage).orElseThrow().kinds().stream()
+        List<Long> seeds = RunKinds.of(Stage.find(stage).orElseThrow()).stream()
+.filter(row -> row.kind() != RunKind.OFFICIAL && row.kind() != RunKind.STRESS)
                 .flatMap(kind -> Stream.concat(kind.seeds(true).stream(), kind.seeds(false).stream())
                         .distinct())
                 .toList();

@@ -2,7 +2,7 @@ package workshop.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import bench.check.Phase;
+import bench.plan.Phase;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -8,12 +8,13 @@ import bench.check.CheckResult;
 import bench.check.Checks;
 import bench.check.Explanations;
 import bench.check.Monitor;
-import bench.check.SeedChoice;
 import bench.check.StopRule;
 import bench.check.Subject;
 import bench.check.Target;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
+import bench.plan.Mode;
+import bench.plan.SeedChoice;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import gallery.Exhibit;
@@ -92,7 +93,7 @@ class TracePromiseTest {
     void forAStarter(String id) throws SourceProblem {
         Exercise exercise = CATALOG.find(id).orElseThrow();
         Path file = Setup.run(ROOT, folder).workspace().file(exercise);
-        CheckRequest request = request(file, exercise.options()).with(CheckRequest.Mode.EXERCISE);
+        CheckRequest request = request(file, exercise.options()).with(Mode.EXERCISE);
         explain(request).ifPresent(TracePromise::assertKeptBy);
     }
 
@@ -157,7 +158,7 @@ class TracePromiseTest {
     }
 
     private static void assertKeptAndShows(CheckRequest request, long stressSeed, String words) throws SourceProblem {
-        Found found = explain(request.with(CheckRequest.Mode.STRESS).with(new SeedChoice.Listed(List.of(stressSeed))))
+        Found found = explain(request.with(Mode.STRESS).with(new SeedChoice.Listed(List.of(stressSeed))))
                 .orElseThrow();
         TracePromise.assertKeptBy(found);
         assertContains(String.join("\n", ExplanationText.of(found.explanation())), words);

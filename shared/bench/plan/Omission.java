@@ -1,20 +1,18 @@
-package bench.check;
+package bench.plan;
 
-import bench.check.CheckRequest.Mode;
 import bench.run.Stage;
 import bench.run.Stages;
 import bench.run.Strictness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Says whether a request asks for less than a plain check. Only then may its plan lack any run of one. */
 public final class Omission {
     private Omission() {}
 
     /** Returns the options that make the request name its own runs. More seeds, limits and faults are not among them. */
-    static List<String> causes(CheckRequest request) {
+    static List<String> causes(PlanRequest request) {
         var causes = new ArrayList<String>();
         if (request.mode().isWorkshop()) {
             return causes;
@@ -38,13 +36,14 @@ public final class Omission {
     }
 
     /** In real time the default may be a single seed, but a user who asks for one wants just that run. */
-    private static boolean isFew(int seeds, CheckRequest request) {
-        return seeds == 1 || seeds < Plan.defaultSeeds(request);
+    private static boolean isFew(int seeds, PlanRequest request) {
+        var planner = new Planner(request);
+        return seeds == 1 || seeds < planner.defaultCount(planner.mainRow(), request.options());
     }
 
     /** Returns the line with which a pass says what it left out, and how to get it. */
-    public static Optional<String> note(CheckRequest request) {
-        Optional<Stage> stage = request.target().stage();
+    public static Optional<String> note(PlanRequest request) {
+        Optional<Stage> stage = request.stage();
         if (stage.isEmpty()) {
             return withoutStage(request);
         }
@@ -56,22 +55,7 @@ public final class Omission {
                 + String.join(", ", causes));
     }
 
-    /** A small run finds a race by its timing. The start of the other runs slows down the first few on any machine. */
-    static Optional<String> byLoad(CheckRequest request, Stream<Run> runs) {
-        List<Run> small = runs.filter(run -> run.phase() == Phase.SMALL_RUNS && !request.isSimulated())
-                .toList();
-        boolean wereMostBusy = 2 * small.stream().filter(Run::hadHeavyLoad).count() > small.size();
-        long hindered = small.stream()
-                .filter(run -> (wereMostBusy && run.hadHeavyLoad())
-                        || run.outcome().stats().invocations() == 0)
-                .count();
-        String text =
-                "left out: " + hindered + " of the small runs, because the machine was busy or their nodes did not"
-                        + " start. They need an idle machine, and heavy nodes also need --jobs 1";
-        return hindered == 0 ? Optional.empty() : Optional.of(text);
-    }
-
-    private static Optional<String> withoutStage(CheckRequest request) {
+    private static Optional<String> withoutStage(PlanRequest request) {
         String workload = request.trials().getFirst().workload().name();
         List<String> stages = Stage.ALL.stream()
                 .map(Stage::id)

@@ -1,4 +1,4 @@
-package bench.check;
+package bench.plan;
 
 import bench.run.Limits;
 import bench.run.ProcessFaults;
@@ -30,17 +30,15 @@ public final class StressRuns {
 
     /** The limits of what a backend can run. */
     enum Backend {
-        SIMULATOR(200, 0.01, 40),
+        SIMULATOR(0.01, 40),
 
         /** Processes run in real time, and need time to restart. */
-        PROCESSES(6, 0.3, 10);
+        PROCESSES(0.3, 10);
 
-        private final int runs;
         private final double minPaceSeconds;
         private final double maxFaultSeconds;
 
-        Backend(int runs, double minPaceSeconds, double maxFaultSeconds) {
-            this.runs = runs;
+        Backend(double minPaceSeconds, double maxFaultSeconds) {
             this.minPaceSeconds = minPaceSeconds;
             this.maxFaultSeconds = maxFaultSeconds;
         }
@@ -74,28 +72,27 @@ public final class StressRuns {
     private final List<Fault> allowed;
     private final Optional<StageRuns> ofStage;
 
-    StressRuns(CheckRequest request) {
-        Target target = request.target();
-        Trial last = request.trials().getLast();
-        this.base = last.with(TaskWorkload.audited(last.workload()));
-        this.given = request.options();
+    /** @param official the last official run, with the given options applied */
+    StressRuns(PlanRequest request, RunOptions given, Trial official) {
+        this.base = official.with(TaskWorkload.audited(official.workload()));
+        this.given = given;
         this.backend = request.isSimulated() ? Backend.SIMULATOR : Backend.PROCESSES;
-        this.allowed = allowedFaults(target).stream()
+        this.allowed = allowedFaults(request.stage()).stream()
                 .filter(fault -> backend == Backend.SIMULATOR || ProcessFaults.isPossible(fault))
                 .toList();
-        this.ofStage = target.stage().flatMap(Stage::stressRuns);
+        this.ofStage = request.stage().flatMap(Stage::stressRuns);
     }
 
     /** Without a stage, nothing says that the nodes should survive a crash. */
-    private Set<Fault> allowedFaults(Target target) {
+    private Set<Fault> allowedFaults(Optional<Stage> stage) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         if (given.has("--faults") || given.has("--nemesis")) {
             faults.addAll(base.options().faults());
             if (base.options().partition()) {
                 faults.add(Fault.PARTITION);
             }
-        } else if (target.stage().isPresent()) {
-            faults.addAll(target.stage().get().chapter());
+        } else if (stage.isPresent()) {
+            faults.addAll(stage.get().chapter());
         } else {
             faults.addAll(Fault.STANDARD);
             faults.remove(Fault.CRASH);
@@ -140,11 +137,6 @@ public final class StressRuns {
 
     private <T> T choose(String option, T givenValue, T drawn) {
         return given.has(option) ? givenValue : drawn;
-    }
-
-    /** Returns how many runs a check makes by default. */
-    int count() {
-        return Math.min(backend.runs, ofStage.map(StageRuns::count).orElse(backend.runs));
     }
 
     /** A stage for one node keeps one node. */

@@ -1,9 +1,9 @@
-package bench.run;
+package bench.plan;
 
-import bench.run.DrawnRuns.Load;
-import bench.run.DrawnRuns.Range;
-import bench.run.DrawnRuns.Setting;
-import bench.run.RunKind.Size;
+import bench.plan.DrawnRuns.Load;
+import bench.plan.DrawnRuns.Range;
+import bench.plan.DrawnRuns.Setting;
+import bench.run.Proof;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,22 +33,21 @@ record RunBudget(int operations, int maxLatencyMillis, int maxClients, boolean h
     private static final double MAX_SECONDS = 600;
 
     /** @param share of the budget. No run takes more than a third of it. */
-    private record Family(Size size, double share, Range operations, Range rate, Range writesPerKey) {}
+    private record Family(RunKind kind, double share, Range operations, Range rate, Range writesPerKey) {}
 
     /** A race decides the final state, because no later operation repairs it. */
     private static final Family TINY =
-            new Family(Size.SMALL_AND_TUNED, 0.25, new Range(3, 40), new Range(10, 2_000), new Range(1, 16));
+            new Family(RunKind.TARGETED, 0.25, new Range(3, 40), new Range(10, 2_000), new Range(1, 16));
 
-    /** Many requests reach a node within one tick of its clock, or within one round trip. */
     private static final Family DENSE =
-            new Family(Size.EXTRA, 0.35, new Range(20, 3_000), new Range(1_000, 1_000_000), new Range(1, 50));
+            new Family(RunKind.DENSE, 0.35, new Range(20, 3_000), new Range(1_000, 1_000_000), new Range(1, 50));
 
-    /** Pages, caches and timeouts run over, on a few keys or on hundreds. */
+    /** On a few keys, or on hundreds. */
     private static final Family LONG =
-            new Family(Size.EXTRA, 0.4, new Range(200, 4_000), new Range(2, 1_000), new Range(1, 2_000));
+            new Family(RunKind.LONG, 0.4, new Range(200, 4_000), new Range(2, 1_000), new Range(1, 2_000));
 
-    List<RunKind> rows() {
-        var rows = new ArrayList<RunKind>();
+    List<Row> rows() {
+        var rows = new ArrayList<Row>();
         var crowd = new Range(maxClients / 8.0, maxClients);
         var few = new Range(1, hasOverlap ? maxClients / 4.0 : 1);
         rows.add(row(TINY, FIRST_SEED, few, Proof.SAFETY));
@@ -57,7 +56,7 @@ record RunBudget(int operations, int maxLatencyMillis, int maxClients, boolean h
         return List.copyOf(rows);
     }
 
-    private RunKind row(Family family, long firstSeed, Range clients, Proof proof) {
+    private Row row(Family family, long firstSeed, Range clients, Proof proof) {
         double work = family.share() * operations;
         var sizes = new Range(
                 family.operations().min(), Math.min(family.operations().max(), work / 3));
@@ -65,6 +64,6 @@ record RunBudget(int operations, int maxLatencyMillis, int maxClients, boolean h
         var load = new Load(sizes, family.rate(), MAX_SECONDS);
         var setting = new Setting(clients, family.writesPerKey(), maxLatencyMillis);
         var shape = new DrawnRuns(firstSeed, count, _ -> load, Optional.of(setting));
-        return new RunKind(family.size(), firstSeed, count, 0, proof, shape);
+        return new Row(family.kind(), firstSeed, count, 0, proof, shape);
     }
 }

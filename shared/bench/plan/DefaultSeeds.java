@@ -1,5 +1,6 @@
-package bench.run;
+package bench.plan;
 
+import bench.run.Trial;
 import bench.workload.Options;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -1,4 +1,4 @@
-package bench.check;
+package bench.plan;
 
 /** The parts of a check, in their order. No check has all of them. */
 public enum Phase {

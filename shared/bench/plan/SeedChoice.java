@@ -1,4 +1,4 @@
-package bench.check;
+package bench.plan;
 
 import java.util.List;
 import java.util.stream.LongStream;
@@ -8,7 +8,7 @@ public sealed interface SeedChoice {
     /** As many as suit the kind of run. */
     record Default() implements SeedChoice {}
 
-    /** The first seeds that {@link bench.run.DefaultSeeds} does not skip. */
+    /** The first seeds that {@link DefaultSeeds} does not skip. */
     record First(int count) implements SeedChoice {}
 
     /** As many as by default, but counting up from this seed. */

@@ -1,5 +1,7 @@
-package bench.run;
+package bench.plan;
 
+import bench.run.RunOptions;
+import bench.run.Trial;
 import bench.workload.Options;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -19,7 +21,7 @@ import sim.runtime.Randomness;
  * @param setting is empty if the runs keep the official clients and network
  */
 record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Optional<Setting> setting)
-        implements RunKind.Shape {
+        implements Row.Shape {
     /** The mean length of a partition, as a fraction of the run. */
     private static final Range PARTITION_LENGTH = new Range(0.1, 1);
 
@@ -28,6 +30,7 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
 
     private static final Range TRANSACTION_LENGTH = new Range(2, 12);
     private static final double MEAN_CONTENTION_MILLIS = 4;
+    private static final double QUIET_SECONDS = 10;
     private static final double MIN_SECONDS = 0.001;
     private static final int MAX_KEYS = 4;
     private static final MathContext TWO_DIGITS = new MathContext(2);
@@ -81,11 +84,11 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
             return options;
         }
         options = withClients(options, setting.get(), base, random);
-        double connectedSeconds = WorkloadRun.QUIET_PERIOD.toSeconds() + (hasPartitions ? 0 : seconds);
+        double connectedSeconds = QUIET_SECONDS + (hasPartitions ? 0 : seconds);
         return hasContention() ? withNetwork(options, 1000 * connectedSeconds / (2 * operations), random) : options;
     }
 
-    boolean hasContention() {
+    private boolean hasContention() {
         return setting.filter(drawn -> drawn.maxLatencyMillis() > 0).isPresent();
     }
 

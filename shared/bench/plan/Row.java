@@ -1,0 +1,47 @@
+package bench.plan;
+
+import bench.run.Proof;
+import bench.run.RunOptions;
+import bench.run.Trial;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * A row of a stage's table in {@link RunKinds}.
+ *
+ * @param firstSeed where its seeds begin
+ * @param simulated how many seeds a simulated node gets
+ * @param inRealTime how many of them a program gets
+ */
+public record Row(RunKind kind, long firstSeed, int simulated, int inRealTime, Proof proof, Shape shape) {
+    /** Gives each seed its options. They may differ, because no single setting finds every bug. */
+    @FunctionalInterface
+    public interface Shape {
+        /** @param official the official runs, with the given options applied */
+        RunOptions options(long seed, RunOptions given, List<Trial> official);
+    }
+
+    /** Creates a row with the same options for every seed. */
+    Row(RunKind kind, long firstSeed, int simulated, int inRealTime, Proof proof, String options) {
+        this(kind, firstSeed, simulated, inRealTime, proof, (_, given, _) -> given.with(options));
+    }
+
+    int count(boolean isSimulated) {
+        return isSimulated ? simulated : inRealTime;
+    }
+
+    public List<Long> seeds(boolean isSimulated) {
+        return LongStream.range(firstSeed, firstSeed + count(isSimulated))
+                .boxed()
+                .toList();
+    }
+
+    /** Returns the first seed after its own. */
+    long nextSeed() {
+        return firstSeed + Math.max(simulated, inRealTime);
+    }
+
+    public boolean isDrawn() {
+        return shape instanceof DrawnRuns;
+    }
+}
