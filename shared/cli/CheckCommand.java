@@ -193,7 +193,7 @@ final class CheckCommand extends Verb {
 
     private Mode mode() {
         if (allRuns) {
-            return Mode.VERIFICATION;
+            return Mode.EXERCISE;
         }
         return stress ? Mode.STRESS : Mode.DEFAULT;
     }

@@ -19,7 +19,7 @@ import bench.plan.Omission;
 import bench.plan.SeedChoice;
 import bench.report.CheckSummary;
 import bench.report.Result;
-import bench.report.RunDescription;
+import bench.report.RunOrigin;
 import bench.report.SearchResult;
 import bench.report.Table;
 import bench.run.Outcome;
@@ -98,7 +98,9 @@ final class CheckPrinter {
             result = Checks.run(Plan.of(request), monitor);
         }
         table.print(result, verbosity.verbose, toExplain(result));
-        result.decisiveRun().filter(run -> run.trial().stress().isPresent()).ifPresent(this::printStressNote);
+        if (result.decisiveRun().filter(run -> !run.failed() && run.trial().stress().isPresent()).isPresent()) {
+            print("    stress runs check safety and recovery, but not limits or availability");
+        }
         if (isBroker(request)) {
             table.print(BrokerCheck.furtherRemarks(
                     result.measured(), CheckSummary.of(result).remarks()));
@@ -124,14 +126,6 @@ final class CheckPrinter {
                     : ". This applies only to these rows: " + String.join(", ", names);
             print("    " + note + scope);
         });
-    }
-
-    private void printStressNote(Run decisive) {
-        if (decisive.failed()) {
-            print("    seed " + decisive.seed() + " drew " + RunDescription.of(decisive.trial()));
-        } else {
-            print("    stress runs check safety and recovery, but not limits or availability");
-        }
     }
 
     /** Runs a search, and prints its verdict and its explanation. */
@@ -207,7 +201,7 @@ final class CheckPrinter {
         }
         Run run = result.firstFailure().orElseThrow();
         if (result.explanation().isPresent()) {
-            table.print(result.explanation().get().explanation());
+            table.print(result.explanation().get().explanation(), RunOrigin.afterSeed(result));
             if (verbosity.trace) {
                 table.print(result.explanation().get().transcript());
             }

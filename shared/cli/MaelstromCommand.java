@@ -16,6 +16,7 @@ import bench.report.Excerpt;
 import bench.report.Table;
 import bench.run.Arguments;
 import bench.run.Limits;
+import bench.run.RunOptions;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -54,6 +55,9 @@ import picocli.CommandLine.Parameters;
         sortOptions = false)
 final class MaelstromCommand extends Verb {
     private static final int SIMULATED_SEEDS = 5;
+
+    /** Maelstrom parses these options as longs. */
+    private static final List<String> WHOLE_NUMBERS = List.of("--time-limit", "--latency");
 
     private static final List<String> COLUMNS = List.of(
             "Run", "Judge", "Verdict", "Operations", "Messages/op", "Server messages/op", "Latency or lag (ms)");
@@ -113,6 +117,12 @@ final class MaelstromCommand extends Verb {
         if (given.contains(Arguments.DISK_QUOTA)) {
             throw new UserError("Maelstrom has no " + Arguments.DISK_QUOTA + ". Remove it, or use check.");
         }
+        WHOLE_NUMBERS.forEach(option -> RunOptions.of(given).value(option)
+                .filter(value -> !value.matches("[0-9]+"))
+                .ifPresent(value -> {
+                    throw new UserError("Maelstrom takes only a whole number for " + option + ", and not " + value
+                            + ". Round it up, or use check, which alone can repeat the run of a Replay line.");
+                }));
     }
 
     private Verdict judge(Target target, List<String> given, Maelstrom maelstrom) throws SourceProblem {

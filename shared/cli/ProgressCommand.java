@@ -1,6 +1,5 @@
 package cli;
 
-import bench.plan.Mode;
 import bench.report.Excerpt;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
@@ -91,8 +90,7 @@ final class ProgressCommand extends Verb {
     public Integer call() throws SourceProblem {
         requireCompatibleOptions();
         Catalog course = Catalog.read(Repository.root());
-        Mode mode = designs ? Mode.VERIFICATION : Mode.EXERCISE;
-        try (var judge = new WarmVerifier(mode, seed())) {
+        try (var judge = new WarmVerifier(seed())) {
             if (designs) {
                 new AssignmentPreview(Repository.root(), course.withAssignment(assignment), judge, this::print).print();
                 return ExitCodes.PASS;

@@ -1,6 +1,5 @@
 package cli;
 
-import bench.plan.Mode;
 import bench.source.NodeSource;
 import workshop.Verifier;
 import workshop.exercise.Exercise;
@@ -10,16 +9,14 @@ import workshop.judge.WarmJudge;
 
 /** Verifies files with the judge that {@code watch} uses. Its worker process starts with the first file. */
 final class WarmVerifier implements Verifier, AutoCloseable {
-    private final Mode mode;
     private final long firstSeed;
     private WarmJudge judge; // null until the first file
 
     WarmVerifier() {
-        this(Mode.EXERCISE, 1);
+        this(1);
     }
 
-    WarmVerifier(Mode mode, long firstSeed) {
-        this.mode = mode;
+    WarmVerifier(long firstSeed) {
         this.firstSeed = firstSeed;
     }
 
@@ -28,7 +25,7 @@ final class WarmVerifier implements Verifier, AutoCloseable {
         if (judge == null) {
             judge = new WarmJudge();
         }
-        return judge.judge(Submission.of(exercise, source).with(mode).fromSeed(firstSeed));
+        return judge.judge(Submission.of(exercise, source).graded().fromSeed(firstSeed));
     }
 
     @Override

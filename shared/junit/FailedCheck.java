@@ -7,6 +7,7 @@ import bench.checker.AnomalyTrait;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
+import bench.report.RunOrigin;
 import bench.report.html.Reports;
 import bench.source.SourceProblem;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ record FailedCheck(CheckResult result, TestId test, Settings settings) {
     /** Returns an error with the result's explanation, or with the reason why it has none. */
     WorkloadFailure explained() throws SourceProblem {
         if (result.explanation().isPresent()) {
-            return error(ExplanationText.of(result.explanation().get().explanation()));
+            return error(ExplanationText.of(result.explanation().get().explanation(), RunOrigin.afterSeed(result)));
         }
         var lines = new ArrayList<>(describe(result, run()));
         lines.add("  No explanation: " + result.obstacle().orElseThrow());
@@ -38,7 +39,8 @@ record FailedCheck(CheckResult result, TestId test, Settings settings) {
     private WorkloadFailure error(List<String> lines) throws SourceProblem {
         long seed = run().seed();
         ReportFile report = ReportFile.write(Reports.of(result, ""), settings.reportFolder(), test.reportName(seed));
-        String message = String.join("\n", lines) + "\n" + report.line();
+        String origin = RunOrigin.line(result).map(line -> "\n  " + line).orElse("");
+        String message = String.join("\n", lines) + origin + "\n" + report.line();
         Optional<Explanation> explanation = result.explanation().map(Found::explanation);
         return new WorkloadFailure(message, seed, run().outcome().gravest().type(), explanation, report.path());
     }

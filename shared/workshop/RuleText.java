@@ -30,7 +30,7 @@ public final class RuleText {
         if (stage.equals(FIRST_STAGE)) {
             rules.addAll(Task.COMMON_RULES);
         }
-        String text = Stages.find(stage).orElseThrow().networkNote()
+        String text = Stages.find(stage).orElseThrow().conditionsText()
                 + Rule.listOf(rules).replace(":\n\n", ":\n");
         text += "\nThe chapter's task defines the terms, and says what each reply promises and in which runs.\n";
         if (!stage.equals(FIRST_STAGE)) {

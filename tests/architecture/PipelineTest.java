@@ -33,8 +33,8 @@ class PipelineTest {
         assertEquals(Set.of("bench.check.Checks"), usersOf("bench.check.SeedRun."));
         assertEquals(Set.of("bench.check.Checks", "bench.search.Search"), usersOf("bench.run.Seeds."));
         assertEquals(
-                Set.of("bench.check.Plan"),
-                usersOf("bench.plan.DefaultSeeds.|bench.check.(StressRuns|RunSeries).<init>"));
+                Set.of("bench.plan.Planner"),
+ usersOf("bench.plan.(DefaultSeeds.|(StressRuns|RunSeries).<init>)"));
     }
 
     @Test

@@ -33,7 +33,7 @@ class TaskTextTest {
         assertRegion(
                 stage,
                 "rules in shared/bench/task",
-                Stages.find(stage).orElseThrow().networkNote() + Rule.listOf(task.ownRules()) + link);
+                Stages.find(stage).orElseThrow().conditionsText() + Rule.listOf(task.ownRules()) + link);
     }
 
     @ParameterizedTest
@@ -41,7 +41,7 @@ class TaskTextTest {
     void aTaskWithSeveralNodesSaysThatMessagesCanOvertake(String stage) {
         int nodes = Target.named(stage).trials(List.of()).getFirst().options().nodeCount();
 
-        assertEquals(nodes > 1, Stages.find(stage).orElseThrow().networkNote().contains("overtake"));
+        assertEquals(nodes > 1, Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
     }
 
     static List<String> stagesWithStepRules() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static workshop.Workspaces.exercise;
 
 import bench.plan.Phase;
+import bench.plan.RunKind;
 import bench.process.Children;
 import bench.support.UserError;
 import java.io.IOException;
@@ -162,7 +163,7 @@ class ProgressFileTest {
             return exercise.id().equals("1")
                     ? new Judgement.Passed(List.of(), Samples.NONE, true, List.of())
                     : new Judgement.Failed(
-                            new FailedSeed(Phase.OFFICIAL_RUNS, 1, false),
+                            new FailedSeed(Phase.OFFICIAL_RUNS, RunKind.OFFICIAL, 1, false),
                             "",
                             List.of(new Judgement.Problem("duplicated", 1, "twice")),
                             "",

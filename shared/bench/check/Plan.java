@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.plan.Mode;
 import bench.plan.Phase;
 import bench.plan.Planner;
 import bench.plan.RunKind;
@@ -56,7 +57,7 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         for (List<Long> turn : turns(request, main.getFirst().seeds())) {
             boolean isFirst = batches.isEmpty();
             Phase usual = main.getFirst().row().kind() == RunKind.STRESS ? Phase.STRESS_RUNS : Phase.OFFICIAL_RUNS;
-            Phase phase = isFirst || !request.mode().isWorkshop() ? usual : Phase.MORE_SEEDS;
+            Phase phase = isFirst || request.mode() != Mode.EXERCISE ? usual : Phase.MORE_SEEDS;
             main.forEach(series -> batches.add(new Batch(phase, series, turn, isFirst && request.inspectsNode())));
         }
         return batches;
@@ -67,9 +68,8 @@ public record Plan(CheckRequest request, List<Batch> batches) {
         if (request.stop() instanceof StopRule.AllSeen) { // Any of the runs may show an anomaly, and usually at once.
             return seeds.stream().map(List::of).toList();
         }
-        int first = request.isSimulated() ? 1 : request.parallelism();
-        if (request.mode().isWorkshop() && seeds.size() > first) {
-            return List.of(seeds.subList(0, first), seeds.subList(first, seeds.size()));
+        if (request.mode() == Mode.EXERCISE && request.isSimulated() && seeds.size() > 1) {
+            return List.of(seeds.subList(0, 1), seeds.subList(1, seeds.size()));
         }
         return List.of(seeds);
     }

@@ -13,6 +13,7 @@ import bench.run.Ruling;
 import bench.run.RunOptions;
 import bench.run.Strictness;
 import bench.run.Trial;
+import bench.run.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,12 +107,23 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
     /** A small or extra run is never vacuous, because it cannot pass a node anyway. */
     private Run ruled(Run run, Proof proof, Strictness strictness) {
         if (run.isMain() || run.phase() == Phase.STRESS_RUNS) {
-            return run;
+            return run.kind().canPass() ? run : asReplay(run, proof);
         }
         Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS
                 ? run.outcome()
                 : withoutDeadlines(run.outcome());
         return run.with(Ruling.on(outcome, proof, strictness).withoutRemarks());
+    }
+
+    /** A replay fails only for what its run failed in the check. Whatever else it shows leaves it inconclusive. */
+    private Run asReplay(Run run, Proof proof) {
+        Outcome proven = Ruling.on(run.outcome(), proof, request.strictness());
+        if (!run.failed() || proven.verdict() == Verdict.FAIL) {
+            return run.with(proven);
+        }
+        String reason = "a correct node can show `%s` in one of the %s runs. A whole check judges that"
+                .formatted(run.outcome().gravest().type(), run.kind().adjective());
+        return run.with(proven.vacuous(reason));
     }
 
     /** A program's small runs share the machine and delay messages, so its official runs judge start-up and speed. */

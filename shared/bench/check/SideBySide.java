@@ -3,6 +3,7 @@ package bench.check;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * Estimates how many runs of processes a machine can make at the same time. Such a run mostly waits, so one core can
@@ -33,8 +34,15 @@ public final class SideBySide {
         return Math.clamp((long) (cores / coresPerRun), 1, MAX_RUNS);
     }
 
-    /** Returns how many small runs fit beside those. Each has a second or so of load, and then waits. */
+    /**
+     * Returns how many small runs fit beside those. Each has a second or so of load, and then waits for its final reads.
+     * A run without that wait is all start-up and load, which would only crowd the others, so then none fits.
+     */
     public static int smallRuns(List<Trial> trials, int cores) {
+        Trial first = trials.getFirst();
+        if (!first.workload().generator(first.options(), new SplittableRandom(0)).needsQuietPeriod()) {
+            return 0;
+        }
         return Math.clamp(
                 (long) SMALL_RUN_NODES_PER_CORE
                         * cores

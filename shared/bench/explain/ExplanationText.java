@@ -34,14 +34,19 @@ public final class ExplanationText {
 
     /** Returns the whole explanation. */
     public static List<String> of(Explanation explanation) {
-        return endingWith("  Replay: " + explanation.replay(), explanation);
+        return of(explanation, "");
+    }
+
+    /** @param afterSeed the words in the headline that name the kind of run */
+    public static List<String> of(Explanation explanation, String afterSeed) {
+        return endingWith("  Replay: " + explanation.replay(), explanation, afterSeed);
     }
 
     /**
      * Returns the text for {@code check}, which has just reported the failure with the values of the whole run. If no
      * cause was found, its last command also writes the report.
      */
-    public static List<String> ofCheck(Explanation explanation) {
+    public static List<String> ofCheck(Explanation explanation, String afterSeed) {
         var lines = new ArrayList<String>();
         if (explanation.shrunk() != null) {
             lines.add("The same failure in a smaller run, whose values, clients and times may differ:");
@@ -49,47 +54,47 @@ public final class ExplanationText {
         boolean hasCause =
                 explanation.cause() != null || explanation.quotes().stream().anyMatch(Quote::isSuspect);
         if (hasCause) {
-            lines.addAll(of(explanation));
+            lines.addAll(of(explanation, afterSeed));
         } else {
-            lines.addAll(endingWith("  Report: " + explanation.replay() + " --report run.html", explanation));
+            lines.addAll(endingWith("  Report: " + explanation.replay() + " --report run.html", explanation, afterSeed));
         }
         return lines;
     }
 
-    private static List<String> endingWith(String command, Explanation explanation) {
+    private static List<String> endingWith(String command, Explanation explanation, String afterSeed) {
         var lines = new ArrayList<String>();
         if (explanation.anomaly().equals(StepRule.ANOMALY)) {
-            lines.addAll(ruleFirst(explanation, text -> wrapped("  ", text)));
+            lines.addAll(ruleFirst(explanation, afterSeed, text -> wrapped("  ", text)));
         } else {
-            lines.addAll(body(explanation, List.of(), (label, text) -> wrapped("  " + label, text)));
+            lines.addAll(body(explanation, afterSeed, List.of(), (label, text) -> wrapped("  " + label, text)));
         }
         lines.add(command);
         return lines;
     }
 
     /** Returns the explanation without its replay command, for a screen that wraps paragraphs itself. */
-    public static List<String> unwrapped(Explanation explanation) {
+    public static List<String> unwrapped(Explanation explanation, String afterSeed) {
         if (explanation.anomaly().equals(StepRule.ANOMALY)) {
-            return ruleFirst(explanation, List::of);
+            return ruleFirst(explanation, afterSeed, List::of);
         }
-        return body(explanation, List.of(""), (label, text) -> List.of(label + text));
+        return body(explanation, afterSeed, List.of(""), (label, text) -> List.of(label + text));
     }
 
     /** What a cluster is stuck on comes first. Any other diagnosis follows the events that it is about. */
     private static List<String> body(
-            Explanation explanation, List<String> gap, BiFunction<String, String, List<String>> paragraph) {
+            Explanation explanation, String afterSeed, List<String> gap, BiFunction<String, String, List<String>> paragraph) {
         List<String> diagnosis = diagnosis(explanation, paragraph);
         Stream<List<String>> parts;
         if (isAboutStall(explanation) || Cause.ENDLESS_WAIT.label().equals(explanation.cause())) {
-            parts = Stream.of(heading(explanation), diagnosis, gap, timeline(explanation));
+            parts = Stream.of(heading(explanation, afterSeed), diagnosis, gap, timeline(explanation));
         } else {
-            parts = Stream.of(heading(explanation), timeline(explanation), gap, diagnosis);
+            parts = Stream.of(heading(explanation, afterSeed), timeline(explanation), gap, diagnosis);
         }
         return parts.flatMap(List::stream).toList();
     }
 
-    private static List<String> ruleFirst(Explanation explanation, Function<String, List<String>> paragraph) {
-        var lines = new ArrayList<>(List.of(verdict(explanation)));
+    private static List<String> ruleFirst(Explanation explanation, String afterSeed, Function<String, List<String>> paragraph) {
+        var lines = new ArrayList<>(List.of(verdict(explanation, afterSeed)));
         sentences(explanation).stream().map(paragraph).forEach(lines::addAll);
         lines.addAll(fields(explanation));
         lines.addAll(source(explanation.quotes(), explanation.subject()));
@@ -198,13 +203,13 @@ public final class ExplanationText {
         return TraceText.of(events, "");
     }
 
-    private static String verdict(Explanation explanation) {
-        return explanation.subject() + "  ✗ " + explanation.anomaly() + ", seed " + explanation.seed();
+    private static String verdict(Explanation explanation, String afterSeed) {
+        return explanation.subject() + "  ✗ " + explanation.anomaly() + ", seed " + explanation.seed() + afterSeed;
     }
 
     /** If the summary does not fit beside the verdict, it gives only the number of operations, or gets its own lines. */
-    private static List<String> heading(Explanation explanation) {
-        var start = verdict(explanation);
+    private static List<String> heading(Explanation explanation, String afterSeed) {
+        var start = verdict(explanation, afterSeed);
         var summary = "(" + summary(explanation) + ")";
         var candidates = new ArrayList<>(List.of(start + " " + summary));
         Shrunk shrunk = explanation.shrunk();

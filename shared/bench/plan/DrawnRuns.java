@@ -25,7 +25,7 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
     /** The mean length of a partition, as a fraction of the run. */
     private static final Range PARTITION_LENGTH = new Range(0.1, 1);
 
-    /** After longer partitions, a node that backs off could need more than the ten quiet seconds. */
+    /** A partition lasts up to twice this mean, which stays within the task's longest. */
     private static final double MAX_PARTITION_SECONDS = 40;
 
     private static final Range TRANSACTION_LENGTH = new Range(2, 12);
@@ -58,6 +58,17 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
      * @param maxLatencyMillis 0 keeps the official network, and otherwise a run has a latency, contention or neither
      */
     record Setting(Range clients, Range writesPerKey, int maxLatencyMillis) {}
+
+    /** Most bugs need few operations. These runs grow to a twentieth of the official run, at about its rate. */
+    static DrawnRuns small(int count) {
+        return new DrawnRuns(1, count, DrawnRuns::smallLoad, Optional.empty());
+    }
+
+    private static Load smallLoad(Options official) {
+        double seconds = official.timeLimit().toNanos() / 1e9;
+        var operations = new Range(4, Math.clamp(0.05 * official.rate() * seconds, 128, 1000));
+        return new Load(operations, new Range(official.rate() / 8, official.rate() * 8), seconds);
+    }
 
     @Override
     public RunOptions options(long seed, RunOptions given, List<Trial> official) {
@@ -121,7 +132,7 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
         return rounded(Math.max(MIN_SECONDS, seconds));
     }
 
-    private static String rounded(double number) {
+    static String rounded(double number) {
         return new BigDecimal(number, TWO_DIGITS).stripTrailingZeros().toPlainString();
     }
 }

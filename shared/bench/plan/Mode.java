@@ -6,13 +6,8 @@ public enum Mode {
     DEFAULT,
     /** The whole table under any options, because those define the exercise. */
     EXERCISE,
-    VERIFICATION,
     /** The request's trials, and no others. */
     OFFICIAL,
     /** Stress runs in place of the trials. */
-    STRESS;
-
-    public boolean isWorkshop() {
-        return this == EXERCISE || this == VERIFICATION;
-    }
+    STRESS
 }

@@ -9,36 +9,32 @@ import java.util.Optional;
 
 /** Says whether a request asks for less than a plain check. Only then may its plan lack any run of one. */
 public final class Omission {
+    private static final String SEEDS = "--seeds (or --test-count) ";
+
     private Omission() {}
 
-    /** Returns the options that make the request name its own runs. More seeds, limits and faults are not among them. */
-    static List<String> causes(PlanRequest request) {
-        var causes = new ArrayList<String>();
-        if (request.mode().isWorkshop()) {
-            return causes;
+    /** Returns the options with which a request names its own runs. Seeds, limits and faults are not among them. */
+    static List<String> namingOptions(PlanRequest request) {
+        var naming = new ArrayList<String>();
+        if (request.mode() == Mode.EXERCISE) {
+            return naming;
         }
-        causes.addAll(request.options().reshaping());
+        naming.addAll(request.options().reshaping());
         if (!request.trials().getFirst().options().nodeNames().isEmpty()) {
-            causes.add("--nodes");
+            naming.add("--nodes");
         }
         if (request.strictness() == Strictness.OFFICIAL) {
-            causes.add("--official");
+            naming.add("--official");
         }
         if (request.mode() == Mode.STRESS) {
-            causes.add(StressRuns.OPTION);
+            naming.add(StressRuns.OPTION);
         }
         if (request.seeds() instanceof SeedChoice.Listed) {
-            causes.add("--seed");
-        } else if (request.seeds() instanceof SeedChoice.First(int count) && isFew(count, request)) {
-            causes.add("--seeds (or --test-count) " + count);
+            naming.add("--seed");
+        } else if (request.seeds().equals(new SeedChoice.First(1))) {
+            naming.add(SEEDS + 1);
         }
-        return causes;
-    }
-
-    /** In real time the default may be a single seed, but a user who asks for one wants just that run. */
-    private static boolean isFew(int seeds, PlanRequest request) {
-        var planner = new Planner(request);
-        return seeds == 1 || seeds < planner.defaultCount(planner.mainRow(), request.options());
+        return naming;
     }
 
     /** Returns the line with which a pass says what it left out, and how to get it. */
@@ -47,7 +43,10 @@ public final class Omission {
         if (stage.isEmpty()) {
             return withoutStage(request);
         }
-        List<String> causes = causes(request);
+        List<String> causes = namingOptions(request);
+        if (request.seeds() instanceof SeedChoice.First(int count) && count > 1 && new Planner(request).hasFewSeeds()) {
+            causes.add(SEEDS + count);
+        }
         if (causes.isEmpty() || Stages.find(stage.get().id()).isEmpty()) {
             return Optional.empty();
         }

@@ -1,6 +1,5 @@
 package bench.plan;
 
-import bench.run.Limits;
 import bench.run.Proof;
 import bench.run.RunOptions;
 import bench.run.Stage;
@@ -10,22 +9,46 @@ import bench.run.Trial;
 import bench.workload.Options;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 
-/** Selects a request's runs from its stage's table. */
-public record Planner(PlanRequest request) {
+/** Selects a request's runs from its stage's table. More seeds, faults or limits never remove a run. */
+public final class Planner {
+    private final PlanRequest request;
+    private final List<Row> table;
+
+    /** The row that the result counts and measures. */
+    private final Row main;
+
+    /** The main row of a check without options. */
+    private final Row plainMain;
+
+    public Planner(PlanRequest request) {
+        this.request = request;
+        this.table = request.stage().map(RunKinds::of).orElse(List.of(RunKinds.official(RunKinds.MANY_SEEDS)));
+        Row official = find(RunKind.OFFICIAL).orElseThrow();
+        this.plainMain = find(RunKind.STRESS).orElse(official);
+        // The workshop measures the official runs, and an option or a limit is about those too.
+        boolean isPlain = request.options().isEmpty() && !request.hasLimits() && request.strictness() != Strictness.OFFICIAL;
+        this.main = switch (request.mode()) {
+            case DEFAULT -> isPlain ? plainMain : official;
+            case EXERCISE, OFFICIAL -> official;
+            case STRESS -> RunKinds.stress(request.stage().flatMap(Stage::stressRuns));
+        };
+    }
+
     /** Returns the main series, and then the others in the order of the table. */
     public List<RunSeries> select() {
-        Row main = mainRow();
-        var selected = new ArrayList<>(series(main, request.options(), true));
-        if (request.mode() == Mode.OFFICIAL || !Omission.causes(request).isEmpty() || !isDeclared()) {
+        var selected = new ArrayList<>(replayed().map(List::of).orElseGet(() -> series(main, request.options(), true)));
+        boolean isDeclared = request.stage().flatMap(stage -> Stages.find(stage.id())).isPresent();
+        if (request.mode() == Mode.OFFICIAL || !isDeclared || !Omission.namingOptions(request).isEmpty()) {
             return selected;
         }
         for (RunOptions given : optionsToTry()) {
-            for (Row row : table()) {
-                boolean isMain = row.kind() == main.kind() && given.equals(request.options());
-                boolean isLegacy = row.kind() == RunKind.OFFICIAL && isStressed() && !request.isSimulated() && request.mode() == Mode.DEFAULT && given.isEmpty() && (!request.options().isEmpty() || main.kind() == RunKind.STRESS);
-                if (!isMain && !isLegacy && suits(row, given)) {
+            for (Row row : table) {
+                boolean isMain = row == main && given.equals(request.options());
+                boolean isWanted = hasFewSeeds() ? isPlainMain(row, given) : suits(row, given);
+                if (isWanted && !isMain) {
                     selected.addAll(series(row, given, false));
                 }
             }
@@ -33,10 +56,20 @@ public record Planner(PlanRequest request) {
         return selected;
     }
 
+    /** Whether {@code --seeds} asks for fewer than a check makes anyway. It then makes none of the other kinds. */
+    boolean hasFewSeeds() {
+        int usual = Math.min(usualSeeds(main, request.options()), usualSeeds(plainMain, RunOptions.NONE));
+        return request.seeds() instanceof SeedChoice.First(int count) && count < usual;
+    }
+
     /** Further faults add their runs to those of a plain check. */
     private List<RunOptions> optionsToTry() {
         RunOptions given = request.options();
         return given.isEmpty() || !given.reshaping().isEmpty() ? List.of(given) : List.of(given, RunOptions.NONE);
+    }
+
+    private boolean isPlainMain(Row row, RunOptions given) {
+        return row == plainMain && given.isEmpty();
     }
 
     private boolean suits(Row row, RunOptions given) {
@@ -46,16 +79,29 @@ public record Planner(PlanRequest request) {
                 && (row.proof() != Proof.OVERLAP || official.concurrency() <= official.nodeCount());
     }
 
-    /** The workshop measures the official runs, and an option or a limit is about those too. */
-    Row mainRow() {
-        boolean isPlain = request.mode() == Mode.DEFAULT
-                && request.options().isEmpty()
-                && !request.hasLimits()
-                && request.strictness() != Strictness.OFFICIAL;
-        if (request.mode() == Mode.STRESS || (isPlain && isStressed())) {
-            return RunKinds.stressRow(request.stage().flatMap(Stage::stressRuns));
+    /** A replay command has only a run's options and its seed. They identify its row, which says what it can prove. */
+    private Optional<RunSeries> replayed() {
+        if (!(request.seeds() instanceof SeedChoice.Listed(List<Long> seeds))
+                || seeds.size() > 1
+                || request.stage().isEmpty()
+                || request.mode() != Mode.DEFAULT
+                || request.strictness() == Strictness.OFFICIAL) {
+            return Optional.empty();
         }
-        return table().stream().filter(row -> row.kind() == RunKind.OFFICIAL).findFirst().orElseThrow();
+        Trial trial = request.trials().getFirst();
+        return table.stream()
+                .filter(row -> !row.kind().canPass() && makes(row, seeds.getFirst()))
+                .findFirst()
+                .map(row -> new RunSeries(row, true, seeds, _ -> trial, _ -> request.options()));
+    }
+
+    private boolean makes(Row row, long seed) {
+        if (seed < row.firstSeed() || seed >= row.nextSeed()) {
+            return false;
+        }
+        RunOptions ofRow = row.shape().options(seed, RunOptions.NONE, trials(RunOptions.NONE));
+        RunOptions given = row.kind().takesOptions() ? request.options().without(ofRow) : RunOptions.NONE;
+        return row.shape().options(seed, given, trials(given)).isSameAs(request.options());
     }
 
     private List<RunSeries> series(Row row, RunOptions given, boolean isMain) {
@@ -63,20 +109,18 @@ public record Planner(PlanRequest request) {
         LongFunction<RunOptions> options = seed -> row.shape().options(seed, given, official);
         return switch (row.kind()) {
             case OFFICIAL -> {
-                List<Long> seeds = seeds(defaultCount(row, given), isMain, official);
-                RunOptions replay = officialOptions(given, official);
+                List<Long> seeds = seeds(row, given, isMain, official);
+                RunOptions replay = officialOptions(given, official.getFirst());
                 yield official.stream()
                         .map(trial -> new RunSeries(row, isMain, seeds, _ -> trial, _ -> replay))
                         .toList();
             }
             case STRESS -> {
                 var runs = new StressRuns(request, given, official.getLast());
-                List<Long> seeds = seeds(defaultCount(row, given), isMain, List.of());
-                yield List.of(new RunSeries(row, isMain, seeds, runs::trial, options));
+                yield List.of(new RunSeries(row, isMain, seeds(row, given, isMain, List.of()), runs::trial, options));
             }
             default -> {
-                boolean isLenient = RunSeries.prefersViolations(row) || row.proof() == Proof.OVERLAP || row.proof() == Proof.SERVICE;
-                Strictness strictness = isLenient ? Strictness.DEFAULT : request.strictness();
+                Strictness strictness = row.defersStrictness() ? Strictness.DEFAULT : request.strictness();
                 LongFunction<Trial> trials = seed -> request.trials(options.apply(seed)).getFirst().with(strictness);
                 yield List.of(new RunSeries(row, false, row.seeds(request.isSimulated()), trials, options));
             }
@@ -84,59 +128,42 @@ public record Planner(PlanRequest request) {
     }
 
     /** Without any option, check would replay a seed of stages 8 and 9 as a stress run. */
-    private RunOptions officialOptions(RunOptions given, List<Trial> official) {
-        boolean isAmbiguous = isStressed()
+    private RunOptions officialOptions(RunOptions given, Trial official) {
+        boolean isAmbiguous = plainMain.kind() == RunKind.STRESS
                 && given.isEmpty()
                 && request.mode() != Mode.OFFICIAL
                 && request.strictness() != Strictness.OFFICIAL;
-        return isAmbiguous ? RunOptions.parse("--node-count " + official.getFirst().options().nodeCount()) : given;
+        return isAmbiguous ? RunOptions.parse("--node-count " + official.options().nodeCount()) : given;
     }
 
-    int defaultCount(Row row, RunOptions given) {
+    /** A number of seeds applies to the main runs, and to those that would be the main ones without faults or limits. */
+    private List<Long> seeds(Row row, RunOptions given, boolean isMain, List<Trial> trials) {
+        int usual = usualSeeds(row, given);
+        return switch (request.seeds()) {
+            case SeedChoice.First(int count) when isMain || hasFewSeeds() -> DefaultSeeds.first(count, trials);
+            case SeedChoice.First(int count) when isPlainMain(row, given) -> DefaultSeeds.first(Math.max(count, usual), trials);
+            case SeedChoice.First _, SeedChoice.Default _ -> DefaultSeeds.first(usual, trials);
+            case SeedChoice.From(long first) -> DefaultSeeds.from(first, usual, trials);
+            case SeedChoice.Listed(List<Long> listed) -> listed;
+        };
+    }
+
+    private int usualSeeds(Row row, RunOptions given) {
         if (row.kind() != RunKind.OFFICIAL) {
             return row.count(request.isSimulated());
         }
         if (!request.isSimulated()) {
-            return Math.max(request.parallelism(), request.mode().isWorkshop() ? 3 : 1);
+            return request.parallelism();
         }
-        boolean isQuick = request.mode() == Mode.EXERCISE;
-        boolean isPlain = given.isEmpty() && (!request.hasLimits() || !request.options().isEmpty()) && request.strictness() != Strictness.OFFICIAL && request.mode() != Mode.OFFICIAL;
-        if (isStressed() && (isQuick || isPlain)) {
-            return row.simulated();
-        }
-        Options run = trials(given).getFirst().options();
-        if (run.rate() * run.timeLimit().toSeconds() * run.nodeCount() < 10_000 || request.mode() == Mode.VERIFICATION) {
-            return RunKinds.MANY_SEEDS;
-        }
-        if (isPlain && trials(given).getFirst().limits().equals(Limits.NONE)) {
-            return row.simulated();
-        }
-        return isQuick ? 5 : RunKinds.MANY_SEEDS;
-    }
-
-    /** A number of seeds applies to the main runs alone. */
-    private List<Long> seeds(int defaultCount, boolean isMain, List<Trial> trials) {
-        return switch (request.seeds()) {
-            case SeedChoice.Default _ -> DefaultSeeds.first(defaultCount, trials);
-            case SeedChoice.First(int count) -> DefaultSeeds.first(isMain ? count : defaultCount, trials);
-            case SeedChoice.From(long first) -> DefaultSeeds.from(first, defaultCount, trials);
-            case SeedChoice.Listed(List<Long> listed) -> listed;
-        };
+        boolean standsAlone = !given.isEmpty() || request.mode() == Mode.OFFICIAL || request.strictness() == Strictness.OFFICIAL;
+        return standsAlone ? RunKinds.MANY_SEEDS : row.simulated();
     }
 
     private List<Trial> trials(RunOptions given) {
         return given.equals(request.options()) ? request.trials() : request.trials(given);
     }
 
-    private List<Row> table() {
-        return request.stage().map(RunKinds::of).orElse(List.of(RunKinds.officialRow(RunKinds.MANY_SEEDS)));
-    }
-
-    private boolean isDeclared() {
-        return request.stage().flatMap(stage -> Stages.find(stage.id())).isPresent();
-    }
-
-    private boolean isStressed() {
-        return request.stage().filter(Stage::isStressed).isPresent();
+    private Optional<Row> find(RunKind kind) {
+        return table.stream().filter(row -> row.kind() == kind).findFirst();
     }
 }

@@ -44,4 +44,14 @@ public record Row(RunKind kind, long firstSeed, int simulated, int inRealTime, P
     public boolean isDrawn() {
         return shape instanceof DrawnRuns;
     }
+
+    /** Whether a warning lets its further seeds run even under {@code --strict}, since a violation teaches more. */
+    boolean prefersViolations() {
+        return isDrawn() && kind == RunKind.SMALL;
+    }
+
+    /** Whether its runs must tell violations from warnings, so that {@code --strict} applies only afterwards. */
+    boolean defersStrictness() {
+        return prefersViolations() || proof == Proof.OVERLAP || proof == Proof.SERVICE;
+    }
 }

@@ -4,33 +4,30 @@ import bench.plan.DrawnRuns.Load;
 import bench.plan.DrawnRuns.Range;
 import bench.plan.DrawnRuns.Setting;
 import bench.run.Proof;
-import java.util.ArrayList;
+import bench.task.Conditions;
+import bench.workload.Options;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What a stage spends on {@link DrawnRuns} far from its official shape, and how far its task lets them go.
+ * What a stage spends on {@link DrawnRuns} far from its official shape.
  *
  * @param operations the work of all those runs. It is not a time, so every machine makes the same runs.
  * @param maxLatencyMillis low where a node may need a round trip to a store for each value that it returns
- * @param maxClients over all nodes
- * @param hasOverlap whether the task gives a node several clients. If not, only the dense runs do, and they only warn.
  */
-record RunBudget(int operations, int maxLatencyMillis, int maxClients, boolean hasOverlap) {
-    static final RunBudget ONE_NODE = new RunBudget(3_000, 0, 64, false);
-    static final RunBudget IDS = new RunBudget(30_000, 0, 256, true);
-    static final RunBudget BROADCAST = new RunBudget(6_000, 100, 128, false);
-    static final RunBudget LARGE_BROADCAST = new RunBudget(3_000, 100, 400, false);
-    static final RunBudget COUNTER = new RunBudget(15_000, 5, 48, false);
-    static final RunBudget LOG = new RunBudget(40_000, 5, 32, true);
-    static final RunBudget TRANSACTIONS = new RunBudget(40_000, 100, 64, true);
+record RunBudget(int operations, int maxLatencyMillis) {
+    static final RunBudget ONE_NODE = new RunBudget(3_000, 0);
+    static final RunBudget IDS = new RunBudget(30_000, 0);
+    static final RunBudget BROADCAST = new RunBudget(6_000, 100);
+    static final RunBudget LARGE_BROADCAST = new RunBudget(3_000, 100);
+    static final RunBudget COUNTER = new RunBudget(15_000, 5);
+    static final RunBudget LOG = new RunBudget(40_000, 5);
+    static final RunBudget TRANSACTIONS = new RunBudget(40_000, 100);
 
     private static final long FIRST_SEED = 1001;
 
     /** Starting the nodes and waiting for the final reads costs about as much as this many operations. */
     private static final int OPERATIONS_PER_RUN = 40;
-
-    private static final double MAX_SECONDS = 600;
 
     /** @param share of the budget. No run takes more than a third of it. */
     private record Family(RunKind kind, double share, Range operations, Range rate, Range writesPerKey) {}
@@ -46,22 +43,22 @@ record RunBudget(int operations, int maxLatencyMillis, int maxClients, boolean h
     private static final Family LONG =
             new Family(RunKind.LONG, 0.4, new Range(200, 4_000), new Range(2, 1_000), new Range(1, 2_000));
 
-    List<Row> rows() {
-        var rows = new ArrayList<Row>();
-        var crowd = new Range(maxClients / 8.0, maxClients);
-        var few = new Range(1, hasOverlap ? maxClients / 4.0 : 1);
-        rows.add(row(TINY, FIRST_SEED, few, Proof.SAFETY));
-        rows.add(row(DENSE, rows.getLast().nextSeed(), crowd, hasOverlap ? Proof.SAFETY : Proof.OVERLAP));
-        rows.add(row(LONG, rows.getLast().nextSeed(), few, Proof.SAFETY));
-        return List.copyOf(rows);
+    /** @param ofOverlap what a run with several clients per node proves. If that only warns, the others have one. */
+    List<Row> rows(Conditions conditions, Options official, Proof ofOverlap) {
+        double maxClients = conditions.clientsPerNode() * official.nodeCount();
+        var crowd = new Range(maxClients / 8, maxClients);
+        var few = new Range(1, ofOverlap == Proof.OVERLAP ? 1 : maxClients / 4);
+        Row tiny = row(TINY, FIRST_SEED, few, Proof.SAFETY, conditions);
+        Row dense = row(DENSE, tiny.nextSeed(), crowd, ofOverlap, conditions);
+        return List.of(tiny, dense, row(LONG, dense.nextSeed(), few, Proof.SAFETY, conditions));
     }
 
-    private Row row(Family family, long firstSeed, Range clients, Proof proof) {
+    private Row row(Family family, long firstSeed, Range clients, Proof proof, Conditions conditions) {
         double work = family.share() * operations;
         var sizes = new Range(
                 family.operations().min(), Math.min(family.operations().max(), work / 3));
         int count = (int) (work / (sizes.mean() + OPERATIONS_PER_RUN));
-        var load = new Load(sizes, family.rate(), MAX_SECONDS);
+        var load = new Load(sizes, family.rate(), conditions.longestLoad().toSeconds());
         var setting = new Setting(clients, family.writesPerKey(), maxLatencyMillis);
         var shape = new DrawnRuns(firstSeed, count, _ -> load, Optional.of(setting));
         return new Row(family.kind(), firstSeed, count, 0, proof, shape);

@@ -1,6 +1,6 @@
 package bench.plan;
 
-/** What a run is for. Only official and stress runs can pass a node, but any run can fail it. */
+/** What a run is for. */
 public enum RunKind {
     /** The challenge's own command line, which alone has limits on messages and latency. */
     OFFICIAL("official", Phase.OFFICIAL_RUNS, true),
@@ -15,7 +15,11 @@ public enum RunKind {
     /** Counters, pages, caches and timeouts run over. */
     LONG("long", Phase.EXTRA_RUNS, false),
     /** Finds a node that needs further requests to finish its work. */
-    IDLE("idle", Phase.EXTRA_RUNS, false);
+    IDLE("idle", Phase.EXTRA_RUNS, false),
+    /** Finds a node that gives up before the task's longest partition heals. */
+    LONG_PARTITION("partitioned", Phase.EXTRA_RUNS, false),
+    /** Finds a timeout that is too short for the task's longest delay, which lasts through the final reads. */
+    SLOW("slow", Phase.EXTRA_RUNS, false);
 
     private final String adjective;
     private final Phase phase;
@@ -32,8 +36,23 @@ public enum RunKind {
         return adjective;
     }
 
+    /** Returns, for example, "a small run". */
+    public String withArticle() {
+        String article = switch (this) {
+            case OFFICIAL -> "the";
+            case IDLE -> "an";
+            default -> "a";
+        };
+        return article + " " + adjective + " run";
+    }
+
     public Phase phase() {
         return phase;
+    }
+
+    /** Any run can fail a node, but only these can pass it. */
+    public boolean canPass() {
+        return this == OFFICIAL || this == STRESS;
     }
 
     /** Whether it is also made under a user's or an exercise's options. The other kinds suit only the stage's own. */

@@ -3,26 +3,27 @@ package bench.plan;
 import static bench.plan.RunKind.IDLE;
 import static bench.plan.RunKind.LONG;
 import static bench.plan.RunKind.OFFICIAL;
-import static bench.plan.RunKind.TARGETED;
 import static bench.plan.RunKind.SMALL;
 import static bench.plan.RunKind.STRESS;
+import static bench.plan.RunKind.TARGETED;
 import static bench.run.Proof.EVERYTHING;
 import static bench.run.Proof.OVERLAP;
 import static bench.run.Proof.SAFETY;
 import static bench.run.Proof.SERVICE;
 import static bench.run.Proof.SHORT_RUN;
 
-import bench.plan.DrawnRuns.Load;
-import bench.plan.DrawnRuns.Range;
+import bench.run.Proof;
 import bench.run.RunOptions;
 import bench.run.Stage;
+import bench.run.StageDefinition;
 import bench.run.StageRuns;
 import bench.run.Stages;
 import bench.run.Trial;
-import bench.workload.Options;
+import bench.task.Conditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The table of each stage's runs, which every verb makes. A row gives the kind of run, its first seed, its number of
@@ -31,7 +32,7 @@ import java.util.Optional;
  * To add a kind of run:
  *
  * <ol>
- *   <li>Add a row to a list such as {@code LOG_RACES}, with seeds from 301 to 1000. Most rows prove {@code SAFETY}. Give
+ *   <li>Add a row to a list such as {@code LOG_RACES}, with seeds from 501 to 1000. Most rows prove {@code SAFETY}. Give
  *       a program seeds only of a run with at most ten seconds of load.
  *   <li>Try its options with {@code ./jbang check STAGE OPTIONS --seeds 10}. The solution must not fail, although it may
  *       be vacuous. A passing check does not list these runs, so try a wrong node too.
@@ -40,11 +41,8 @@ import java.util.Optional;
  * </ol>
  */
 public final class RunKinds {
-    /** The seeds of an official run whose shape no other run varies. */
+    /** The seeds of an official run that is cheap, or whose options no other run varies. */
     static final int MANY_SEEDS = 20;
-
-    /** The seeds of a large official run, because runs of other shapes find more than further seeds of this one. */
-    private static final int FEW_SEEDS = 3;
 
     private static final int SMALL_RUNS = 48;
     private static final int MAX_STRESS_RUNS = 200;
@@ -57,16 +55,9 @@ public final class RunKinds {
             CONTENTION + "--latency 5 --latency-dist uniform --rate 50 --time-limit 0.2 --nemesis=";
 
     private static final String PARTITIONED_ADDS = CONTENTION + "--rate 50 --time-limit 3 --nemesis-interval 0.5";
-    private static final String LONG_TRANSACTIONS =
-            "--rate 200 --time-limit 50 --nemesis-interval 25 --max-writes-per-key 8";
 
-    /** A program gets one short run in place of the many small ones, which take too long in real time. */
-    private static final List<Row> OF_EVERY_STAGE = List.of(
-            new Row(SMALL, 99, 0, 1, SHORT_RUN, "--time-limit 2"),
-            new Row(TARGETED, 100, 1, 0, SERVICE, RunKinds::serviceRun),
-            new Row(SMALL, 1, SMALL_RUNS, 0, SAFETY, new DrawnRuns(1, SMALL_RUNS, RunKinds::smallLoad, Optional.empty())));
-
-    private static final List<Row> OVERLAPPING = List.of(new Row(SMALL, 49, 8, 2, OVERLAP, RunKinds::overlappingRun));
+    /** Several requests reach a program within one millisecond. */
+    private static final List<Row> ID_RACES = List.of(race(201, 0, 1, "--concurrency 16n --rate 5000 --time-limit 1"));
 
     /** Values arrive while a batch or its acknowledgement is under way, and no later value repairs the damage. */
     private static final List<Row> BROADCAST_RACES = List.of(
@@ -80,11 +71,10 @@ public final class RunKinds {
     /** The next add repairs most damage to a counter, so a run's last burst matters most, and the runs are short. */
     private static final List<Row> COUNTER_RACES = List.of(
             race(201, 0, 10, JITTERY_ADDS),
-            race(211, 0, 2, PARTITIONED_ADDS));
-
-    private static final List<Row> OVERLAPPING_COUNTER_RACES = List.of(
+            race(211, 0, 2, PARTITIONED_ADDS),
             new Row(TARGETED, 213, 0, 10, OVERLAP, JITTERY_ADDS + FOUR_CLIENTS),
-            new Row(TARGETED, 223, 0, 2, OVERLAP, PARTITIONED_ADDS + FOUR_CLIENTS));
+            new Row(TARGETED, 223, 0, 2, OVERLAP, PARTITIONED_ADDS + FOUR_CLIENTS),
+            race(225, 0, 1, "--latency 200 --rate 3 --time-limit 2 --nemesis="));
 
     /** Races on short logs, then long logs, and then hundreds of logs. */
     private static final List<Row> LOG_RACES = List.of(
@@ -102,60 +92,67 @@ public final class RunKinds {
             race(213, 0, 3, CONTENTION + "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
 
     /** A transaction reads a peer's write and overwrites it within one tick of a wall clock, as the key's last write. */
-    private static final List<Row> OVERWRITE_RACES =
-            List.of(race(216, 4, 1, "--rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis="));
+    private static final List<Row> REPLICATION_RACES = Stream.concat(
+                    TRANSACTION_RACES.stream(),
+                    Stream.of(race(216, 4, 1, "--rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis=")))
+            .toList();
 
-    private final List<Row> rows = new ArrayList<>();
+    /**
+     * What differs between the stages before 8.
+     *
+     * @param officialSeeds few of a large run, because runs of other shapes find more than further seeds of this one
+     * @param longRun should cost about as much as a few official runs
+     */
+    private record Tuning(int officialSeeds, RunBudget budget, List<Row> races, String longRun) {}
 
     private RunKinds() {}
 
-    /** Returns a stage's rows in the order of their runs, within each {@link Phase}. */
+    /** Returns a stage's rows. Those of one {@link Phase} run in this order. */
     public static List<Row> of(Stage stage) {
-        var table = new RunKinds();
-        if (Stages.find(stage.id()).isPresent()) {
-            table.add(OF_EVERY_STAGE).addRowsOf(stage);
-        } else {
-            table.official(MANY_SEEDS);
+        Optional<StageDefinition> definition = Stages.find(stage.id());
+        Optional<Tuning> tuning = definition.flatMap(_ -> tuning(stage.id()));
+        var rows = new ArrayList<Row>();
+        // A program gets one short run in place of the many small ones, which take too long in real time.
+        rows.add(new Row(SMALL, 99, 0, 1, SHORT_RUN, "--time-limit 2"));
+        rows.add(new Row(TARGETED, 100, 1, 0, SERVICE, RunKinds::serviceRun));
+        rows.add(new Row(SMALL, 1, SMALL_RUNS, 0, SAFETY, DrawnRuns.small(SMALL_RUNS)));
+        if (tuning.isPresent()) {
+            Conditions conditions = definition.get().conditions();
+            Trial official = definition.get().lastOfficialRun();
+            Proof ofOverlap = conditions.overlap() == Conditions.Overlap.WARNS ? OVERLAP : SAFETY;
+            if (official.options().concurrency() == official.options().nodeCount()) {
+                rows.add(new Row(SMALL, SMALL_RUNS + 1, 8, 2, ofOverlap, RunKinds::overlappingRun));
+            }
+            rows.addAll(tuning.get().races());
+            rows.add(new Row(LONG, 101, 1, 0, EVERYTHING, tuning.get().longRun()));
+            rows.add(new Row(IDLE, 102, 2, 0, SHORT_RUN, "--rate 0.5 --time-limit 20 --nemesis="));
+            rows.addAll(tuning.get().budget().rows(conditions, official.options(), ofOverlap));
+            rows.addAll(new ExtremeRuns(conditions, official).rows(ofOverlap));
         }
-        stage.stressRuns().ifPresent(runs -> table.rows.add(stressRow(Optional.of(runs))));
-        return List.copyOf(table.rows);
+        int usualSeeds = definition.isPresent() && stage.isStressed() ? 3 : MANY_SEEDS;
+        rows.add(official(tuning.map(Tuning::officialSeeds).orElse(usualSeeds)));
+        stage.stressRuns().ifPresent(_ -> rows.add(stress(stage.stressRuns())));
+        return List.copyOf(rows);
     }
 
-    private void addRowsOf(Stage stage) {
-        switch (stage.id()) {
-            case "1" -> add(OVERLAPPING).longAndIdle("--time-limit 600").drawn(RunBudget.ONE_NODE).official(MANY_SEEDS);
-            case "2" -> add(OVERLAPPING).longAndIdle("--time-limit 165").drawn(RunBudget.IDS).official(FEW_SEEDS);
-            case "3a" -> add(OVERLAPPING).longAndIdle("--time-limit 120").drawn(RunBudget.ONE_NODE).official(MANY_SEEDS);
-            case "3b" -> add(OVERLAPPING).add(BROADCAST_RACES).longAndIdle("--time-limit 120").drawn(RunBudget.BROADCAST).official(MANY_SEEDS);
-            case "3c" -> add(OVERLAPPING).add(BROADCAST_RACES).longAndIdle("--time-limit 120 --nemesis-interval 40").drawn(RunBudget.BROADCAST).official(MANY_SEEDS);
-            case "3d", "3e" -> add(OVERLAPPING).add(LARGE_BROADCAST_RACES).longAndIdle("--rate 10 --time-limit 60 --nemesis=partition").drawn(RunBudget.LARGE_BROADCAST).official(MANY_SEEDS);
-            case "4" -> add(COUNTER_RACES).add(OVERLAPPING).add(OVERLAPPING_COUNTER_RACES).longAndIdle("--time-limit 80").drawn(RunBudget.COUNTER).official(MANY_SEEDS);
-            case "5a", "5b", "5c" -> add(LOG_RACES).longAndIdle("--rate 100 --time-limit 60 --max-writes-per-key 200").drawn(RunBudget.LOG).official(FEW_SEEDS);
-            case "6a" -> add(TRANSACTION_RACES).longAndIdle(LONG_TRANSACTIONS).drawn(RunBudget.TRANSACTIONS).official(FEW_SEEDS);
-            case "6b" -> add(TRANSACTION_RACES).add(OVERWRITE_RACES).longAndIdle(LONG_TRANSACTIONS + " --nemesis=partition").drawn(RunBudget.TRANSACTIONS).official(FEW_SEEDS);
-            case "6c" -> add(TRANSACTION_RACES).add(OVERWRITE_RACES).longAndIdle(LONG_TRANSACTIONS).drawn(RunBudget.TRANSACTIONS).official(FEW_SEEDS);
-            default -> official(stage.isStressed() ? FEW_SEEDS : MANY_SEEDS);
-        }
-    }
-
-    private RunKinds add(List<Row> more) {
-        rows.addAll(more);
-        return this;
-    }
-
-    private RunKinds official(int seeds) {
-        return add(List.of(officialRow(seeds)));
-    }
-
-    /** The long run should cost about as much as a few official runs. */
-    private RunKinds longAndIdle(String longRun) {
-        return add(List.of(
-                new Row(LONG, 101, 1, 0, EVERYTHING, longRun),
-                new Row(IDLE, 102, 2, 0, SHORT_RUN, "--rate 0.5 --time-limit 20 --nemesis=")));
-    }
-
-    private RunKinds drawn(RunBudget budget) {
-        return add(budget.rows());
+    private static Optional<Tuning> tuning(String stage) {
+        String longLog = "--rate 100 --time-limit 60 --max-writes-per-key 200";
+        String longTransactions = "--rate 200 --time-limit 50 --nemesis-interval 25 --max-writes-per-key 8";
+        return Optional.ofNullable(
+                switch (stage) {
+                    case "1" -> new Tuning(MANY_SEEDS, RunBudget.ONE_NODE, List.of(), "--time-limit 600");
+                    case "2" -> new Tuning(3, RunBudget.IDS, ID_RACES, "--time-limit 165");
+                    case "3a" -> new Tuning(MANY_SEEDS, RunBudget.ONE_NODE, List.of(), "--time-limit 120");
+                    case "3b" -> new Tuning(MANY_SEEDS, RunBudget.BROADCAST, BROADCAST_RACES, "--time-limit 120");
+                    case "3c" -> new Tuning(MANY_SEEDS, RunBudget.BROADCAST, BROADCAST_RACES, "--time-limit 120 --nemesis-interval 40");
+                    case "3d", "3e" -> new Tuning(5, RunBudget.LARGE_BROADCAST, LARGE_BROADCAST_RACES, "--rate 10 --time-limit 60 --nemesis=partition");
+                    case "4" -> new Tuning(MANY_SEEDS, RunBudget.COUNTER, COUNTER_RACES, "--time-limit 80");
+                    case "5a", "5b", "5c" -> new Tuning(3, RunBudget.LOG, LOG_RACES, longLog);
+                    case "6a" -> new Tuning(3, RunBudget.TRANSACTIONS, TRANSACTION_RACES, longTransactions);
+                    case "6b" -> new Tuning(3, RunBudget.TRANSACTIONS, REPLICATION_RACES, longTransactions + " --nemesis=partition");
+                    case "6c" -> new Tuning(3, RunBudget.TRANSACTIONS, REPLICATION_RACES, longTransactions);
+                    default -> null;
+                });
     }
 
     private static Row race(long firstSeed, int simulated, int inRealTime, String options) {
@@ -163,20 +160,13 @@ public final class RunKinds {
     }
 
     /** A program also gets any further seeds that fit side by side, because they cost no extra time. */
-    static Row officialRow(int seeds) {
+    static Row official(int seeds) {
         return new Row(OFFICIAL, 1, seeds, 1, EVERYTHING, (_, given, _) -> given);
     }
 
-    static Row stressRow(Optional<StageRuns> ofStage) {
+    static Row stress(Optional<StageRuns> ofStage) {
         int seeds = Math.min(MAX_STRESS_RUNS, ofStage.map(StageRuns::count).orElse(MAX_STRESS_RUNS));
         return new Row(STRESS, 1, seeds, Math.min(seeds, STRESS_RUNS_IN_REAL_TIME), EVERYTHING, StressRuns.OPTION);
-    }
-
-    /** Most bugs need few operations. The runs grow to a twentieth of the official run, at about its rate. */
-    private static Load smallLoad(Options official) {
-        double seconds = official.timeLimit().toNanos() / 1e9;
-        var operations = new Range(4, Math.clamp(0.05 * official.rate() * seconds, 128, 1000));
-        return new Load(operations, new Range(official.rate() / 8, official.rate() * 8), seconds);
     }
 
     /** Requests come faster than a node gets a reply from a service, and each seed has 20 more of them. */

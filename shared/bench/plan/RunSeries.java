@@ -22,16 +22,13 @@ public record RunSeries(
         return options.apply(seed);
     }
 
+    /** A replay names its number of clients, so it fails whether or not the official run has as many. */
     public Proof proof() {
-        return row.proof();
+        return isMain && row.proof() == Proof.OVERLAP ? Proof.SAFETY : row.proof();
     }
 
-    /** Whether a warning lets its further seeds run even under {@code --strict}, since a violation teaches more. */
+    /** See {@link Row#prefersViolations}. */
     public boolean prefersViolations() {
-        return !isMain && prefersViolations(row);
-    }
-
-    static boolean prefersViolations(Row row) {
-        return row.isDrawn() && row.kind() == RunKind.SMALL;
+        return !isMain && row.prefersViolations();
     }
 }

@@ -4,6 +4,7 @@ import bench.run.Stress;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import sim.fault.Fault;
@@ -17,20 +18,33 @@ public final class RunDescription {
         Options run = trial.options();
         var parts = new ArrayList<String>();
         parts.add(run.nodeCount() == 1 ? "1 node" : run.nodeCount() + " nodes");
-        parts.add(
-                plain(run.rate()) + " operations/s for " + plain(run.timeLimit().toMillis() / 1e3) + " s");
+        parts.add(load(run));
         if (run.partition()) {
             parts.add("with partitions");
         }
-        if (!run.faults().isEmpty()) {
-            List<String> faults =
-                    run.faults().stream().map(Fault::word).sorted().toList();
+        if (run.faults().contains(Fault.CONTENTION)) {
+            parts.add("with late messages");
+        }
+        List<String> faults = run.faults().stream()
+                .filter(fault -> fault != Fault.CONTENTION)
+                .map(Fault::word)
+                .sorted()
+                .toList();
+        if (!faults.isEmpty()) {
             parts.add("with faults (" + String.join(", ", faults) + ")");
         }
         trial.stress()
                 .ifPresent(stress ->
                         parts.add(style(stress) + ", with a latency of " + plain(run.latencyMillis()) + " ms"));
         return String.join(", ", parts);
+    }
+
+    static String load(Options run) {
+        return plain(run.rate()) + " operations/s for " + seconds(run.timeLimit());
+    }
+
+    static String seconds(Duration duration) {
+        return plain(Math.round(duration.toNanos() / 1e5) / 1e4) + " s";
     }
 
     private static String style(Stress stress) {
@@ -47,7 +61,7 @@ public final class RunDescription {
         };
     }
 
-    private static String plain(double number) {
+    static String plain(double number) {
         return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }
 }

@@ -135,8 +135,8 @@ public final class Table {
                         .filter(run -> explained.orElse(null) != run)
                         .ifPresent(run -> out.println("        replay: " + check.replay(run)));
         }
-        StrictnessNote.of(result.verdict(), check.anomalies(), "Maelstrom")
-                .ifPresent(note -> out.println("    " + note));
+        RunOrigin.line(check).ifPresent(origin -> out.println("    " + origin));
+        StrictnessNote.of(check).ifPresent(note -> out.println("    " + note));
         for (var entry : result.log())
             out.println("    log of "
                     + entry.lines()
@@ -188,9 +188,9 @@ public final class Table {
         out.flush();
     }
 
-    public void print(Explanation story) {
+    public void print(Explanation story, String afterSeed) {
         out.println();
-        print(ExplanationText.ofCheck(story));
+        print(ExplanationText.ofCheck(story, afterSeed));
         out.println();
         out.flush();
     }

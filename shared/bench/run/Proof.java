@@ -3,6 +3,7 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import java.util.List;
+import java.util.Set;
 
 /** What a kind of run can prove. {@link Ruling} ignores its other anomalies. */
 public enum Proof {
@@ -18,7 +19,10 @@ public enum Proof {
     OVERLAP,
 
     /** That a type of request never succeeds, unless the run also violates safety, which the later runs show better. */
-    SERVICE;
+    SERVICE,
+
+    /** That a type of request never succeeds, or that a node serves no final read. Others may time out. */
+    PROGRESS;
 
     List<Anomaly> provenAmong(List<Anomaly> found) {
         return found.stream().filter(anomaly -> proves(anomaly, found)).toList();
@@ -33,6 +37,7 @@ public enum Proof {
             case SERVICE ->
                 anomaly.type().equals(OperationCounts.NEVER_OK)
                         && found.stream().noneMatch(SAFETY::proves);
+            case PROGRESS -> Set.of(OperationCounts.NEVER_OK, "never-read").contains(anomaly.type());
         };
     }
 

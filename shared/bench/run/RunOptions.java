@@ -78,6 +78,17 @@ public record RunOptions(List<Option> options) {
         return new RunOptions(List.copyOf(merged));
     }
 
+    /** Returns these options without any that has the name of one of the others. */
+    public RunOptions without(RunOptions others) {
+        return new RunOptions(options.stream().filter(option -> !others.has(option.name())).toList());
+    }
+
+    /** Whether both have the same values, in whatever order and spelling. */
+    public boolean isSameAs(RunOptions others) {
+        return without(others).isEmpty()
+                && others.options.stream().allMatch(option -> value(option.name()).equals(Optional.of(option.value())));
+    }
+
     /** Returns these options followed by more, which may repeat a name. */
     public RunOptions followedBy(List<String> words) {
         return of(Stream.concat(words().stream(), words.stream()).toList());

@@ -4,10 +4,15 @@ import static bench.task.Rule.allows;
 import static bench.task.Rule.fails;
 import static bench.task.Rule.notChecked;
 
+import bench.task.Conditions.Ending;
+import bench.task.Conditions.Overlap;
+import java.time.Duration;
 import java.util.List;
 
-/** The rules of stage 4. */
+/** The conditions and rules of stage 4. */
 public final class CounterTasks {
+    public static final Conditions COUNTER_CONDITIONS = Conditions.calm(16, Overlap.WARNS, Duration.ofMinutes(7), Ending.FINAL_READS).withDelays().withPartitions();
+
     public static final List<Rule> COUNTER = List.of(
             fails(
                     "Each final read equals the sum of all acknowledged adds, plus any that timed out and count.",

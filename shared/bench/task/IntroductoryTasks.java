@@ -4,10 +4,17 @@ import static bench.task.Rule.allows;
 import static bench.task.Rule.fails;
 import static bench.task.Rule.notChecked;
 
+import bench.task.Conditions.Ending;
+import bench.task.Conditions.Overlap;
+import java.time.Duration;
 import java.util.List;
 
-/** The rules of stages 1 and 2. */
+/** The conditions and rules of stages 1 and 2. */
 public final class IntroductoryTasks {
+    public static final Conditions ECHO_CONDITIONS = Conditions.calm(64, Overlap.WARNS, Duration.ofMinutes(10), Ending.NOTHING);
+
+    public static final Conditions UNIQUE_IDS_CONDITIONS = Conditions.calm(85, Overlap.FAILS, Duration.ofSeconds(165), Ending.NOTHING).withPartitions();
+
     public static final List<Rule> ECHO = List.of(
             fails("Every request must get a reply. A client waits five seconds for it.", "unanswered"),
             fails("Each request gets a reply whose `echo` equals that of the request.", "mismatch"),

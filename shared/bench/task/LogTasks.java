@@ -5,10 +5,17 @@ import static bench.task.Rule.fails;
 import static bench.task.Rule.notChecked;
 import static bench.task.Rule.warns;
 
+import bench.task.Conditions.Ending;
+import bench.task.Conditions.Overlap;
+import java.time.Duration;
 import java.util.List;
 
-/** The rules of stages 5a to 5c. */
+/** The conditions and rules of stages 5a to 5c. */
 public final class LogTasks {
+    public static final Conditions ONE_NODE_CONDITIONS = Conditions.calm(32, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays();
+
+    public static final Conditions TWO_NODES_CONDITIONS = Conditions.calm(16, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays();
+
     public static final List<Rule> LOG = List.of(
             fails(
                     "No two messages of a log have the same offset, and no message appears at two offsets.",
@@ -34,8 +41,7 @@ public final class LogTasks {
             fails("No acknowledged message is lost: the final polls find them all.", "lost-write", "unseen"),
             warns("The final polls of every client reach the end of every log.", "diverged"),
             warns(
-                    "A poll may return `[]` for a key only if some poll of the run returns a message for it, because"
-                            + " Maelstrom cannot check the run otherwise.",
+                    "A poll may return `[]` for a key. But in a run of the official size, some poll must then return a message for that key, because Maelstrom cannot check the run otherwise.",
                     "only-empty-polls"),
             warns(
                     "A node keeps the highest commit of each key. So a client never lists a lower committed offset"

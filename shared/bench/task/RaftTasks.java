@@ -5,10 +5,19 @@ import static bench.task.Rule.fails;
 import static bench.task.Rule.notChecked;
 import static bench.task.Rule.warns;
 
+import java.time.Duration;
 import java.util.List;
 
-/** The rules of stages 8a to 8e. */
+/** The conditions and rules of stages 8a to 8e. */
 public final class RaftTasks {
+    public static final Conditions ELECTION_CONDITIONS = Conditions.stress(4, Duration.ofMinutes(9));
+
+    public static final Conditions LOG_CONDITIONS = Conditions.stress(48, Duration.ofMinutes(9));
+
+    public static final Conditions PERSISTENCE_CONDITIONS = LOG_CONDITIONS.withCrashes();
+
+    public static final Conditions SNAPSHOTS_CONDITIONS = Conditions.stress(4, Duration.ofMinutes(38)).withCrashes();
+
     static final Rule NO_SERVICES = fails("The nodes do not use Maelstrom's key-value stores.", "forbidden service");
 
     static final Rule RECOVERY = fails(

@@ -5,10 +5,17 @@ import static bench.task.Rule.fails;
 import static bench.task.Rule.notChecked;
 import static bench.task.Rule.warns;
 
+import bench.task.Conditions.Ending;
+import bench.task.Conditions.Overlap;
+import java.time.Duration;
 import java.util.List;
 
-/** The rules of stages 6a to 6c. */
+/** The conditions and rules of stages 6a to 6c. */
 public final class TransactionTasks {
+    public static final Conditions ONE_NODE_CONDITIONS = Conditions.calm(64, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays();
+
+    public static final Conditions TWO_NODES_CONDITIONS = Conditions.calm(32, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays().withPartitions();
+
     public static final List<Rule> ONE_NODE = List.of(
             fails(
                     "*Total availability.* Every transaction gets a `txn_ok` within five seconds, even during a"

@@ -1,7 +1,6 @@
 package workshop.grading;
 
 import bench.explain.Obstacles;
-import bench.plan.Mode;
 import bench.source.NodeFiles;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
@@ -105,7 +104,7 @@ final class LearnerGrader {
         // With a relative path, no message depends on where the copy is.
         var relative = new NodeSource(WorkingCopy.fileOf(exercise), source.text());
         Submission submission =
-                Submission.of(exercise, relative).with(Mode.VERIFICATION).fromSeed(firstSeed);
+                Submission.of(exercise, relative).graded().fromSeed(firstSeed);
         WarmJudge.Result result = worker.judge().apply(submission, explains);
         boolean missesLimit = result.judgement() instanceof Judgement.Failed failed
                 && failed.anomaly().equals(Obstacles.MISSED_LIMIT);

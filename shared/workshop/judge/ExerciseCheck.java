@@ -19,15 +19,16 @@ import bench.launch.Executable;
 import bench.plan.Mode;
 import bench.plan.SeedChoice;
 import bench.regression.TestFile;
+import bench.report.RunOrigin;
 import bench.report.html.HtmlReport;
 import bench.report.html.ReportedRun;
 import bench.report.html.Reports;
-import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Symptom;
 import bench.run.Trial;
+import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
@@ -52,8 +53,6 @@ public final class ExerciseCheck {
     private Optional<OwnThreads> threads = Optional.empty();
     private boolean mayHaveDamagedJvm;
 
-    record ShrunkRun(FailedSeed origin, Failure failure) {}
-
     /** @param listener is called from any thread */
     public ExerciseCheck(Consumer<JudgeEvent> listener) {
         this.listener = listener;
@@ -70,16 +69,14 @@ public final class ExerciseCheck {
 
     /** Judges a Java node: in the simulator, or as processes if it has threads of its own. */
     public Judgement judge(Submission submission) {
-        return judge(submission, Optional.empty(), Optional.empty());
+        return judge(submission, Optional.empty());
     }
 
     /**
      * Begins with the run that an earlier version failed. That is one of the exercise's own runs, so the verdict is the
      * same, but a bug that is still there shows at once.
-     *
-     * @param shrunk what remained of a failed run. It is not one of the exercise's runs, so it decides nothing.
      */
-    Judgement judge(Submission submission, Optional<FailedSeed> lastFailure, Optional<ShrunkRun> shrunk) {
+    Judgement judge(Submission submission, Optional<FailedSeed> lastFailure) {
         NodeSource source = submission.source();
         var target =
                 new Target(String.valueOf(source.file().getFileName()), source.file(), Stage.find(submission.stage()));
@@ -90,12 +87,11 @@ public final class ExerciseCheck {
             Subject built = threads.isPresent() ? buildExecutable(target, submission) : load(target, source);
             Subject subject = built.withJBangWarning(source, false);
             Plan plan = Plan.of(request(subject, target.words(), submission.options())
-                    .with(submission.mode())
                     .with(new SeedChoice.From(submission.firstSeed()))
                     .within(submission.limits()));
             return lastFailure
                     .filter(_ -> threads.isEmpty())
-                    .flatMap(last -> recheck(plan, last, shrunk))
+                    .flatMap(last -> recheck(plan, last))
                     .orElseGet(() -> run(plan));
         } catch (SourceProblem e) {
             return new Judgement.NotRunnable(e.getMessage());
@@ -129,8 +125,8 @@ public final class ExerciseCheck {
                 .until(StopRule.When.RUN_FAILS);
     }
 
-    /** Returns the verdict if the seed fails again. */
-    private Optional<Judgement> recheck(Plan plan, FailedSeed last, Optional<ShrunkRun> shrunk) {
+    /** Returns the verdict if the seed fails again. Otherwise the whole check decides, so only a pass is announced. */
+    private Optional<Judgement> recheck(Plan plan, FailedSeed last) {
         listener.accept(new JudgeEvent.Progressed(Step.LAST_FAILURE, 0, 1));
         Plan single = plan.only(last.phase(), last.seed(), last.hasFlawedSource());
         if (single.batches().isEmpty()) {
@@ -141,46 +137,19 @@ public final class ExerciseCheck {
             result = Optional.of(again);
             return Optional.of(Judgements.of(again));
         }
-        String ofShrunkRun = shrunk.filter(run -> run.origin().equals(last))
-                .map(ShrunkRun::failure)
-                .filter(failure -> failsAgain(plan.request().subject(), failure))
-                .map(failure -> ", but its shrunk run still fails for "
-                        + failure.outcome().gravest().type())
-                .orElse("");
         CheckResult replayed = again.runs().anyMatch(Run::isMain) ? again : replay(single, last.seed());
-        String state = switch (replayed.verdict()) {
-            case PASS -> "passes now" + ofShrunkRun;
-            case VACUOUS -> "is inconclusive now" + ofShrunkRun;
-            case FAIL ->
-                "now has another anomaly: "
-                        + replayed.firstFailure()
-                                .orElseThrow()
-                                .outcome()
-                                .gravest()
-                                .type();
-        };
-        listener.accept(new JudgeEvent.Rechecked("The run that failed last time " + state + "."));
+        if (replayed.verdict() == Verdict.PASS) {
+            listener.accept(new JudgeEvent.Rechecked("The run that failed last time passes now."));
+        }
         return Optional.empty();
     }
 
-    /** A check ignores what a small run cannot prove, but that run's replay command judges all of it. */
+    /** A check ignores what a small run cannot prove, but a run that shows any of that has not passed. */
     private CheckResult replay(Plan single, long seed) {
         List<Trial> trials = single.batches().stream()
                 .map(batch -> batch.series().trial(seed).strict())
                 .toList();
-        return runExactly(single.request().subject(), trials, seed);
-    }
-
-    private CheckResult runExactly(Subject subject, List<Trial> trials, long seed) {
-        var request = CheckRequest.exactly(subject, trials, new SeedChoice.Listed(List.of(seed)));
-        return run(Plan.of(request), Monitor.silent());
-    }
-
-    private boolean failsAgain(Subject subject, Failure earlier) {
-        return runExactly(subject, List.of(earlier.trial()), earlier.seed())
-                .outcomes()
-                .anyMatch(
-                        outcome -> outcome.failsFor(earlier.outcome().gravest().type()));
+        return run(Plan.of(CheckRequest.exactly(single.request().subject(), trials, SeedChoice.only(seed))), Monitor.silent());
     }
 
     Judgement run(Plan plan) {
@@ -202,14 +171,6 @@ public final class ExerciseCheck {
                 .map(Outcome::gravest)
                 .anyMatch(failure -> !Symptom.isBrokenInvariant(failure) && !Symptom.isFullDisk(failure));
         return checked;
-    }
-
-    /** Returns what {@link #explain} has left of the failed run, if that is smaller. */
-    Optional<ShrunkRun> shrunkRun(FailedSeed origin) {
-        return result.flatMap(CheckResult::explanation)
-                .map(Found::failure)
-                .filter(failure -> failure.trial().script().isPresent())
-                .map(failure -> new ShrunkRun(origin, failure));
     }
 
     /** Whether the node may have left a thread running or the heap full. */
@@ -242,7 +203,7 @@ public final class ExerciseCheck {
         Found found = result.get().explanation().get();
         List<String> log = TimedLog.of(EventGraph.of(found.outcome().history(), found.trace()));
         boolean isSimulated = result.get().request().subject().simulator().isPresent();
-        return new JudgeEvent.Explained(ExplanationText.unwrapped(found.explanation()), Optional.of(log), isSimulated);
+        return new JudgeEvent.Explained(ExplanationText.unwrapped(found.explanation(), RunOrigin.afterSeed(result.get())), Optional.of(log), isSimulated);
     }
 
     private static JudgeEvent.Explained unexplained(String reason) {

@@ -1,6 +1,7 @@
 package workshop.judge;
 
 import bench.plan.Phase;
+import bench.plan.RunKind;
 
 
 /**
@@ -8,4 +9,4 @@ import bench.plan.Phase;
  *
  * @param hasFlawedSource whether the node was unsafe or not deterministic. Only then is the costly check repeated.
  */
-public record FailedSeed(Phase phase, long seed, boolean hasFlawedSource) {}
+public record FailedSeed(Phase phase, RunKind kind, long seed, boolean hasFlawedSource) {}

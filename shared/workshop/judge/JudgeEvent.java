@@ -13,7 +13,7 @@ public sealed interface JudgeEvent {
     /** The Java node has threads of its own, so it runs as processes. The note says what that costs. */
     record RunsAsProcesses(String note) implements JudgeEvent {}
 
-    /** The seed that failed last time no longer fails the check. The sentence says what its replay does. */
+    /** The seed that failed last time passes now. */
     record Rechecked(String result) implements JudgeEvent {}
 
     record Judged(Judgement judgement) implements JudgeEvent {}

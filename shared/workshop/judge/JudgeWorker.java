@@ -13,8 +13,6 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,9 +34,6 @@ public final class JudgeWorker {
 
     /** Saves an export from judging its submission again. Used on the {@link #judging} thread only. */
     private Optional<Judged> latest = Optional.empty();
-
-    /** By file, the shrunk run of the failure that was explained last. Used on the {@link #judging} thread only. */
-    private final Map<String, ExerciseCheck.ShrunkRun> shrunkRuns = new HashMap<>();
 
     private record Judged(Submission submission, ExerciseCheck judge) {}
 
@@ -119,14 +114,11 @@ public final class JudgeWorker {
     private void workUntilCancelled(ExerciseCheck judge, WorkerProtocol.Judge request) {
         try {
             if (latest.isEmpty()) {
-                String file = request.submission().file();
                 Judgement judgement = judge.judge(
-                        request.submission(), request.lastFailure(), Optional.ofNullable(shrunkRuns.get(file)));
+                        request.submission(), request.lastFailure());
                 report(new JudgeEvent.Judged(judgement));
-                if (request.explains() && judgement instanceof Judgement.Failed failed) {
+                if (request.explains() && judgement instanceof Judgement.Failed) {
                     report(judge.explain());
-                    shrunkRuns.compute(
-                            file, (_, _) -> judge.shrunkRun(failed.seed()).orElse(null));
                 }
                 latest = Optional.of(new Judged(request.submission(), judge));
             }

@@ -6,6 +6,7 @@ import bench.plan.Phase;
 import bench.report.CheckSummary;
 import bench.report.Excerpt;
 import bench.report.RunDescription;
+import bench.report.RunOrigin;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Verdict;
@@ -33,9 +34,9 @@ final class Judgements {
         List<Judgement.Problem> problems = run.outcome().anomalies().stream()
                 .map(anomaly -> new Judgement.Problem(anomaly.type(), anomaly.count(), Excerpt.shown(anomaly.text())))
                 .toList();
-        String description = RunDescription.of(run.trial()) + ", seed " + run.seed();
+        String description = RunOrigin.line(result).orElseGet(() -> RunDescription.of(run.trial()) + ", seed " + run.seed());
         boolean hasFlawedSource = run.outcome().anomalies().stream().anyMatch(Simulation::isOfTheSource);
-        var seed = new FailedSeed(run.phase(), run.seed(), hasFlawedSource);
+        var seed = new FailedSeed(run.phase(), run.kind(), run.seed(), hasFlawedSource);
         return new Judgement.Failed(seed, description, problems, result.replay(run), log(run.outcome()));
     }
 

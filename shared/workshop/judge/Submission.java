@@ -1,6 +1,5 @@
 package workshop.judge;
 
-import bench.plan.Mode;
 import bench.source.NodeSource;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,13 +12,13 @@ import workshop.exercise.Exercise;
  * @param stage the id of the stage whose runs to make
  * @param options options of {@code check} to add to those runs
  * @param file the path that messages show, and that {@code //SOURCES} lines are relative to
- * @param mode which runs to make
+ * @param isGraded whether the judge gives it more time. Its runs are the same.
  * @param firstSeed where the seeds of the official and stress runs begin
  */
 public record Submission(
-        String stage, List<String> options, List<Limit> limits, String file, String text, Mode mode, long firstSeed) {
+        String stage, List<String> options, List<Limit> limits, String file, String text, boolean isGraded, long firstSeed) {
     public Submission(String stage, List<String> options, String file, String text) {
-        this(stage, options, List.of(), file, text, Mode.EXERCISE, 1);
+        this(stage, options, List.of(), file, text, false, 1);
     }
 
     public static Submission of(Exercise exercise, NodeSource source) {
@@ -29,20 +28,20 @@ public record Submission(
                 exercise.limits(),
                 source.file().toString(),
                 source.text(),
-                Mode.EXERCISE,
+                false,
                 1);
     }
 
-    public Submission with(Mode other) {
-        return new Submission(stage, options, limits, file, text, other, firstSeed);
+    public Submission graded() {
+        return new Submission(stage, options, limits, file, text, true, firstSeed);
     }
 
     public Submission fromSeed(long seed) {
-        return new Submission(stage, options, limits, file, text, mode, seed);
+        return new Submission(stage, options, limits, file, text, isGraded, seed);
     }
 
     public Submission withoutLimits() {
-        return new Submission(stage, options, List.of(), file, text, mode, firstSeed);
+        return new Submission(stage, options, List.of(), file, text, isGraded, firstSeed);
     }
 
     NodeSource source() {

@@ -1,6 +1,5 @@
 package workshop.judge;
 
-import bench.plan.Mode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +30,7 @@ public final class WarmJudge implements AutoCloseable {
     /** Ends a node that makes progress, but so slowly that judging would take hours. */
     private static final Duration MAX_CPU_TIME = Duration.ofMinutes(3);
 
-    /** A verification has up to four times as many seeds. */
+    /** A grader's machine may be slower than the one on which the node passed. */
     private static final Duration MAX_CPU_TIME_TO_VERIFY = MAX_CPU_TIME.multipliedBy(4);
 
     private static final long INSPECTION_INTERVAL_MILLIS = 250;
@@ -247,8 +246,7 @@ public final class WarmJudge implements AutoCloseable {
         if (running == null) {
             return;
         }
-        boolean isVerifying = running.request.submission().mode() == Mode.VERIFICATION;
-        Duration maxCpuTime = isVerifying ? MAX_CPU_TIME_TO_VERIFY : MAX_CPU_TIME;
+        Duration maxCpuTime = running.request.submission().isGraded() ? MAX_CPU_TIME_TO_VERIFY : MAX_CPU_TIME;
         if (running.isCancelled() && System.nanoTime() - running.killAtNanos.getAsLong() > 0) {
             replaceWorker("The run was cancelled.");
         } else if (worker.cpuTime().minus(running.cpuTimeAtStart).compareTo(maxCpuTime) > 0) {

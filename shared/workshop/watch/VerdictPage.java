@@ -52,13 +52,8 @@ final class VerdictPage {
     }
 
     private static List<Line> failed(Judgement.Failed failed) {
-        String run = switch (failed.step()) {
-            case SMALL_RUN -> "a small run";
-            case MORE_SEEDS -> "a further run";
-            case COMPILE, LAST_FAILURE, OFFICIAL_RUN -> "the " + failed.step().label();
-        };
         var lines = new ArrayList<Line>();
-        lines.add(Line.failure("✗ Failed " + run + ": " + failed.anomaly()));
+        lines.add(Line.failure("✗ Failed " + failed.seed().kind().withArticle() + ": " + failed.anomaly()));
         lines.add(Line.aside("  " + failed.run()));
         for (Judgement.Problem problem : failed.problems()) {
             String count = problem.count() > 1 ? " (" + problem.count() + " times)" : "";

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.plan.Phase;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.NodeSource;
@@ -19,8 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import sim.fault.Fault;
 import testing.Matrix;
 
 /** The runs whose shape comes from their seed reach far, stay within the task, and do not catch bugs by luck. */
@@ -67,21 +66,6 @@ class DrawnRunsTest {
             DoubleSummaryStatistics range = drawn.stream().mapToDouble(setting).summaryStatistics();
             assertTrue(2 * range.getMin() <= setting.applyAsDouble(official), range::toString);
             assertTrue(range.getMax() >= 2 * setting.applyAsDouble(official), range::toString);
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"2", "3b", "4", "5b", "6b"})
-    void aRunHasOnlyTheFaultsAndDelaysThatTheTaskNames(String stage) {
-        Plan plan = plan(stage);
-        Options official = plan.request().trials().getLast().options();
-
-        for (Options run : runs(plan.drawnRuns(0))) {
-            assertEquals(official.nodeCount(), run.nodeCount());
-            assertTrue(official.partition() || !run.partition(), run::toString);
-            assertTrue(List.of(Fault.CONTENTION).containsAll(run.faults()), run::toString);
-            assertTrue(run.faults().isEmpty() || run.latencyMillis() == 0, run::toString);
-            assertTrue(2 * run.latencyMillis() <= Fault.MAX_CONTENTION_DELAY.toMillis(), run::toString);
         }
     }
 

@@ -3,7 +3,6 @@ package bench.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import bench.plan.Mode;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import cli.Check;
@@ -95,10 +94,8 @@ class OneVerdictTest {
                     Check.line("check --strict --no-story" + more, file).exit() == 0);
         }
         passes.put("task", passesCommandOfTask(exercise, file));
-        for (Mode mode : List.of(Mode.EXERCISE, Mode.VERIFICATION)) {
-            passes.put(
-                    mode.name(), new ExerciseCheck(_ -> {}).judge(submission.with(mode)) instanceof Judgement.Passed);
-        }
+        passes.put("watch", new ExerciseCheck(_ -> {}).judge(submission) instanceof Judgement.Passed);
+        passes.put("grade", new ExerciseCheck(_ -> {}).judge(submission.graded()) instanceof Judgement.Passed);
 
         assertEquals(
                 List.of(sample.isCorrect()), passes.values().stream().distinct().toList(), passes::toString);

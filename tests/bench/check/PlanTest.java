@@ -9,6 +9,7 @@ import bench.plan.Phase;
 import bench.plan.RunKind;
 import bench.plan.RunKinds;
 import bench.plan.SeedChoice;
+import bench.run.Arguments;
 import bench.run.Stage;
 import bench.run.StressStyle;
 import bench.run.Strictness;
@@ -22,11 +23,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import score.Limit;
 import sim.fault.Fault;
 
@@ -55,25 +61,22 @@ class PlanTest {
                 .filter(trial -> trial.options().latencyMillis() > 0)
                 .count();
 
-        assertEquals(20, runsWithLatency);
+        assertEquals(21, runsWithLatency);
     }
 
     @ParameterizedTest
     @CsvSource({
         "3c, true, DEFAULT, 84, 20, 0",
-        "3d, true, DEFAULT, 72, 40, 0",
+        "3d, true, DEFAULT, 72, 10, 0",
         "4, true, DEFAULT, 126, 20, 0",
         "5b, true, DEFAULT, 245, 3, 0",
-        "5b, true, VERIFICATION, 245, 20, 0",
-        "5b, true, EXERCISE, 245, 3, 0",
         "6b, true, EXERCISE, 237, 6, 0",
         "8b, true, DEFAULT, 49, 0, 200",
         "8b, false, DEFAULT, 1, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",
         "3c, true, STRESS, 0, 0, 200",
-        "3d, true, EXERCISE, 72, 10, 0",
         "8b, true, EXERCISE, 49, 3, 200",
-        "3c, false, EXERCISE, 9, 3, 0"
+        "3c, false, EXERCISE, 9, 1, 0"
     })
     void runsOfEachKind(String stage, boolean isSimulated, Mode mode, int small, int official, int stress) {
         Plan plan = plan(stage, isSimulated, mode);
@@ -83,50 +86,101 @@ class PlanTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3d", "4", "5b", "6b", "8b"})
-    void aGradeCheckAndWatchDifferOnlyInTheirOfficialSeeds(String stage) {
-        Plan grade = plan(stage, true, Mode.VERIFICATION);
-        Plan check = plan(stage, true, Mode.DEFAULT);
-        Plan watch = plan(stage, true, Mode.EXERCISE);
-
-        assertTrue(replayOptions(grade).containsAll(replayOptions(check)));
-        assertTrue(replayOptions(check).containsAll(replayOptions(watch)));
-        assertEquals(replayOptions(rowsOf(grade)), replayOptions(rowsOf(watch)));
-    }
-
-    private static Plan rowsOf(Plan plan) {
-        return new Plan(
-                plan.request(),
-                plan.batches().stream()
-                        .filter(batch -> batch.series().row().firstSeed() > 1)
-                        .toList());
+    @MethodSource("stages")
+    void checkAndTheWorkshopMakeTheSameRuns(String stage) {
+        for (boolean isSimulated : List.of(true, false)) {
+            assertEquals(
+                    replayOptions(plan(stage, isSimulated, Mode.DEFAULT)),
+                    replayOptions(plan(stage, isSimulated, Mode.EXERCISE)));
+        }
     }
 
     @Test
-    void aLargeRunKeepsItsSeedsWhereNoDrawnRunsReplaceThemOrALimitNeedsThem() {
-        CheckRequest plain = request("5b", true);
-
+    void aLargeRunGetsManySeedsOnlyUnderOptionsThatNoOtherRunVaries() {
         assertEquals(20, Plan.of(request("5b", true, "--rate", "900")).runs(Phase.OFFICIAL_RUNS));
-        assertEquals(
-                20,
-                Plan.of(plain.within(List.of(Limit.of("server_msgs_per_op", 50))))
-                        .runs(Phase.OFFICIAL_RUNS));
-        assertEquals(7, Plan.of(plain.with(new SeedChoice.First(7))).runs(Phase.OFFICIAL_RUNS));
+        assertEquals(20, Plan.of(request("5b", true, "--faults", "loss")).runs(Phase.OFFICIAL_RUNS));
+        assertEquals(7, Plan.of(request("5b", true).with(new SeedChoice.First(7))).runs(Phase.OFFICIAL_RUNS));
+    }
+
+    /** One seed names a single run, as {@code --seed} does, so the counts begin at two. */
+    @Property(tries = 60, seed = "1")
+    void moreSeedsFaultsOrLimitsNeverRemoveARun(
+            @ForAll("declaredStages") String stage,
+            @ForAll boolean isSimulated,
+            @ForAll("counts") int seeds,
+            @ForAll @IntRange(min = 1, max = 30) int moreSeeds,
+            @ForAll("faults") String fault) {
+        var few = new SeedChoice.First(seeds);
+        var more = new SeedChoice.First(seeds + moreSeeds);
+        List<Limit> limits = List.of(Limit.of("server_msgs_per_op", 50));
+        CheckRequest plain = request(stage, isSimulated);
+        CheckRequest faulty = request(stage, isSimulated, fault.split(" "));
+
+        assertKeepsRuns(plain.with(few), plain.with(more), faulty.with(few), plain.with(few).within(limits));
+        assertKeepsRuns(faulty.with(few), faulty.with(more), faulty.with(few).within(limits));
+    }
+
+    @Provide
+    Arbitrary<String> declaredStages() {
+        return Arbitraries.of(stages());
+    }
+
+    /** The counts just below and at those that a check has by default. */
+    @Provide
+    Arbitrary<Integer> counts() {
+        return Arbitraries.of(2, 3, 4, 5, 6, 19, 20, 47, 48, 199, 200);
+    }
+
+    @Provide
+    Arbitrary<String> faults() {
+        return Arbitraries.of("--faults loss", "--faults pause", "--nemesis pause");
+    }
+
+    private static void assertKeepsRuns(CheckRequest less, CheckRequest... more) {
+        Set<String> runs = replayOptions(Plan.of(less));
+        for (CheckRequest request : more) {
+            assertTrue(replayOptions(Plan.of(request)).containsAll(runs), request::toString);
+        }
     }
 
     @ParameterizedTest
-    @CsvSource({"3d, true", "4, true", "6b, true", "8b, true", "3c, false", "8b, false"})
+    @CsvSource({"2, true", "3d, true", "4, true", "6b, true", "8b, true", "3c, false", "8b, false"})
     void askingForMoreKeepsEveryRunOfAPlainCheck(String stage, boolean isSimulated) {
         CheckRequest plain = request(stage, isSimulated);
+        CheckRequest faulty = request(stage, isSimulated, "--faults", "loss");
         List<CheckRequest> more = List.of(
                 plain.with(new SeedChoice.First(300)),
                 plain.within(List.of(Limit.of("server_msgs_per_op", 50))),
-                request(stage, isSimulated, "--faults", "loss"),
+                faulty,
+                faulty.with(new SeedChoice.First(20)),
                 request(stage, isSimulated, "--nemesis", "pause"));
 
         for (CheckRequest request : more) {
-            assertTrue(replayOptions(Plan.of(request)).containsAll(replayOptions(Plan.of(plain))), request::toString);
+            assertKeepsRuns(plain, request);
             assertEquals(Optional.empty(), Omission.note(request));
+        }
+    }
+
+    @Test
+    void aFaultDoesNotMakeTheUsualNumberOfSeedsTooFew() {
+        assertKeepsRuns(request("2", true), request("2", true, "--faults", "pause").with(new SeedChoice.First(3)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3d, ''", "5b, ''", "6b, ''", "8c, ''", "4, --faults loss"})
+    void aReplayIsJudgedAsItsRow(String stage, String given) {
+        String[] options = given.isEmpty() ? new String[0] : given.split(" ");
+        for (Plan.Batch batch : Plan.of(request(stage, true, options)).batches()) {
+            long seed = batch.seeds().getLast();
+            List<String> words = batch.series().options(seed).words();
+            if (!batch.series().row().kind().canPass()) {
+                CheckRequest replay = request(stage, true, Arguments.normalised(words).toArray(String[]::new));
+
+                Plan.Batch only = Plan.of(replay.with(SeedChoice.only(seed))).batches().getFirst();
+
+                assertEquals(batch.series().row().firstSeed(), only.series().row().firstSeed(), words::toString);
+                assertEquals(batch.series().row().kind(), only.series().row().kind(), words::toString);
+            }
         }
     }
 

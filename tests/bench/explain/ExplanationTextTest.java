@@ -57,10 +57,10 @@ class ExplanationTextTest {
         var shrunk = new Explanation.Shrunk(2, List.of("1 read"), List.of(), 1, 1, false);
         assertEquals(
                 "The same failure in a smaller run, whose values, clients and times may differ:",
-                ExplanationText.ofCheck(explanation(shrunk)).getFirst());
+                ExplanationText.ofCheck(explanation(shrunk), "").getFirst());
         assertEquals(
                 "8b.java  ✗ lost, seed 7 (from the messages of the whole run)",
-                ExplanationText.ofCheck(explanation(null)).getFirst());
+                ExplanationText.ofCheck(explanation(null), "").getFirst());
     }
 
     private static Explanation explanation(Explanation.Shrunk shrunk) {

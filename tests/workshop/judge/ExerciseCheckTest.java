@@ -142,7 +142,7 @@ class ExerciseCheckTest {
         var first = assertInstanceOf(Judgement.Failed.class, judge(node));
         steps.clear();
 
-        Judgement again = newCheck().judge(node, Optional.of(first.seed()), Optional.empty());
+        Judgement again = newCheck().judge(node, Optional.of(first.seed()));
 
         assertEquals("hazard", first.anomaly());
         assertEquals(first, again);
@@ -150,39 +150,17 @@ class ExerciseCheckTest {
     }
 
     @Test
-    void shrunkRunIsRepeatedOnlyWithTheFailureThatItCameFrom() {
-        Submission late = EchoNodes.submission(EchoNodes.doing("assert random().nextInt(300) > 0;"));
-        var check = new ExerciseCheck(_ -> {});
-        FailedSeed failing =
-                assertInstanceOf(Judgement.Failed.class, check.judge(late)).seed();
-        check.explain();
-        var passing = new FailedSeed(failing.phase(), 1, false);
-        var events = new CopyOnWriteArrayList<JudgeEvent>();
-
-        new ExerciseCheck(events::add).judge(late, Optional.of(passing), check.shrunkRun(failing));
-        new ExerciseCheck(events::add).judge(late, Optional.of(passing), check.shrunkRun(passing));
-
-        events.removeIf(JudgeEvent.Progressed.class::isInstance);
-        String passes = "The run that failed last time passes now";
-        assertEquals(
-                List.of(
-                        new JudgeEvent.Rechecked(passes + "."),
-                        new JudgeEvent.Rechecked(passes + ", but its shrunk run still fails for node failure.")),
-                events);
-    }
-
-    @Test
-    void smallRunIsNotSaidToPassIfItsReplayFails() {
+    void nothingIsSaidOfASmallRunThatShowsWhatItCannotProve() {
         FailedSeed failing = assertInstanceOf(Judgement.Failed.class, judge(EchoNodes.submission(EchoNodes.WRONG)))
                 .seed();
         String silent = EchoNodes.doing("sleep(java.time.Duration.ofDays(1));");
         var events = new CopyOnWriteArrayList<JudgeEvent>();
 
-        new ExerciseCheck(events::add).judge(EchoNodes.submission(silent), Optional.of(failing), Optional.empty());
+        new ExerciseCheck(events::add).judge(EchoNodes.submission(silent), Optional.of(failing));
 
         events.removeIf(JudgeEvent.Progressed.class::isInstance);
         assertEquals(
-                List.of(new JudgeEvent.Rechecked("The run that failed last time now has another anomaly: unanswered.")),
+                List.of(),
                 events);
     }
 

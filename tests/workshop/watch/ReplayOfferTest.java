@@ -3,6 +3,7 @@ package workshop.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.plan.Phase;
+import bench.plan.RunKind;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,7 @@ class ReplayOfferTest {
     private static List<String> page(String anomaly, boolean canDebug) {
         var problems = List.of(new Judgement.Problem(anomaly, 1, ""));
         var failed =
-                new Judgement.Failed(new FailedSeed(Phase.OFFICIAL_RUNS, 1, false), "", problems, "check", List.of());
+                new Judgement.Failed(new FailedSeed(Phase.OFFICIAL_RUNS, RunKind.OFFICIAL, 1, false), "", problems, "check", List.of());
         return VerdictPage.explanation(failed, new JudgeEvent.Explained(List.of("Why"), Optional.empty(), canDebug))
                 .stream()
                 .map(Line::text)

@@ -1,0 +1,105 @@
+package bench.report;
+
+import bench.check.CheckResult;
+import bench.check.Run;
+import bench.plan.RunKind;
+import bench.run.StageDefinition;
+import bench.run.Stages;
+import bench.task.Conditions;
+import bench.workload.Options;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import sim.fault.Fault;
+
+/** Says where a failure came from, so that a learner can find its conditions in the task. */
+public final class RunOrigin {
+    private static final String NOT_OFFICIAL = "Not the official run: ";
+
+    private RunOrigin() {}
+
+    /** Returns the words that follow the seed of a check's failure, because {@code --seed} alone makes another run. */
+    public static String afterSeed(CheckResult failed) {
+        RunKind kind = failed.firstFailure().orElseThrow().kind();
+        return kind == RunKind.OFFICIAL ? "" : " of the " + kind.adjective() + " runs";
+    }
+
+    /** Returns how the run that fails a check differs from its stage's official runs, if it does. */
+    public static Optional<String> line(CheckResult result) {
+        Optional<StageDefinition> stage = result.request().stage().flatMap(found -> Stages.find(found.id()));
+        return result.firstFailure()
+                .filter(run -> run.trial().schedule().isEmpty())
+                .flatMap(run -> run.trial().stress().isPresent()
+                        ? Optional.of(NOT_OFFICIAL + "seed " + run.seed() + " drew " + RunDescription.of(run.trial()))
+                        : stage.flatMap(definition -> line(run, definition)));
+    }
+
+    private static Optional<String> line(Run failed, StageDefinition stage) {
+        Options run = failed.trial().options();
+        List<Options> all = stage.stage().runs().stream()
+                .map(official -> official.with(List.of()).options())
+                .toList();
+        Options official = all.stream()
+                .filter(each -> each.partition() == run.partition())
+                .findFirst()
+                .orElse(all.getFirst());
+        var differences = new ArrayList<>(load(run, official));
+        differences.addAll(network(run, official));
+        if (differences.isEmpty()) {
+            return Optional.empty();
+        }
+        String last = differences.removeLast();
+        String list = differences.isEmpty() ? last : String.join(", ", differences) + ", and " + last;
+        boolean isAllowed = stage.conditions().allow(run, official);
+        return Optional.of(NOT_OFFICIAL + list + (isAllowed ? ", which the task allows." : "."));
+    }
+
+    private static List<String> load(Options run, Options official) {
+        var differences = new ArrayList<String>();
+        if (run.nodeCount() != official.nodeCount()) {
+            differences.add(count(run.nodeCount(), "node"));
+        }
+        if (run.concurrency() * official.nodeCount() != official.concurrency() * run.nodeCount()) {
+            differences.add(
+                    run.concurrency() % run.nodeCount() == 0
+                            ? count(run.concurrency() / run.nodeCount(), "client") + " per node"
+                            : count(run.concurrency(), "client"));
+        }
+        if (run.rate() != official.rate() || !run.timeLimit().equals(official.timeLimit())) {
+            differences.add(RunDescription.load(run));
+        }
+        if (run.keyCount() != null && !run.keyCount().equals(official.keyCount())) {
+            differences.add(count(run.keyCount(), "key") + " at a time");
+        }
+        if (run.maxWritesPerKey() != official.maxWritesPerKey()) {
+            differences.add("up to " + count(run.maxWritesPerKey(), "write") + " per key");
+        }
+        return differences;
+    }
+
+    private static List<String> network(Options run, Options official) {
+        var differences = new ArrayList<String>();
+        Duration partition = Conditions.longestPartitionOf(run);
+        if (!run.partition() && official.partition()) {
+            differences.add("no partitions");
+        } else if (run.partition() && !(official.partition() && run.nemesisInterval().equals(official.nemesisInterval()))) {
+            differences.add("partitions of up to " + RunDescription.seconds(partition));
+        }
+        double delayMillis = Conditions.delayMillis(run, official);
+        if (Double.isInfinite(delayMillis) || (delayMillis <= 0 && run.latencyMillis() != official.latencyMillis())) {
+            differences.add("a mean latency of " + RunDescription.plain(run.latencyMillis()) + " ms");
+        } else if (delayMillis > 0) {
+            differences.add("messages up to " + RunDescription.plain(delayMillis) + " ms late");
+        }
+        run.faults().stream()
+                .filter(fault -> fault != Fault.CONTENTION)
+                .sorted()
+                .forEach(fault -> differences.add("the fault " + fault.word()));
+        return differences;
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

@@ -1,0 +1,183 @@
+package bench.task;
+
+import static java.util.stream.Collectors.joining;
+
+import bench.workload.Options;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import sim.fault.Fault;
+
+/**
+ * What a node must survive in a stage. It gives that part of the task's text, and it binds the runs of a check in both
+ * directions: none goes beyond it, and some reach it.
+ *
+ * @param faults all that a check may inject
+ * @param longestDelay how late a message between servers can be, on top of the official latency
+ * @param overlap what follows from a violation that needs several clients per node
+ * @param longestLoad for how long the clients can keep starting operations
+ */
+public record Conditions(
+        Set<Fault> faults,
+        Duration longestPartition,
+        Duration longestDelay,
+        int clientsPerNode,
+        Overlap overlap,
+        Duration longestLoad,
+        Ending ending) {
+    /** The same in every stage before 8 that has partitions. */
+    private static final Duration LONGEST_PARTITION = Duration.ofSeconds(90);
+
+    /** Maelstrom cannot show such a violation where it gives each node one client, so some tasks only warn of it. */
+    public enum Overlap {
+        WARNS,
+        FAILS
+    }
+
+    /** What happens once the load is over. */
+    public enum Ending {
+        NOTHING,
+        /** The faults end, and the final reads follow ten quiet seconds. */
+        FINAL_READS,
+        /** The faults end, and the task's rules say how soon the nodes must serve again. */
+        RECOVERY
+    }
+
+    /** Returns the conditions of a stage without faults or delays. */
+    public static Conditions calm(int clientsPerNode, Overlap overlap, Duration longestLoad, Ending ending) {
+        return new Conditions(Set.of(), Duration.ZERO, Duration.ZERO, clientsPerNode, overlap, longestLoad, ending);
+    }
+
+    /** Returns the conditions of stress runs, in which only the end of a run bounds a partition or a delay. */
+    static Conditions stress(int clientsPerNode, Duration longestLoad) {
+        Set<Fault> faults = EnumSet.copyOf(Fault.STANDARD);
+        faults.remove(Fault.CRASH);
+        return new Conditions(
+                faults, longestLoad, longestLoad, clientsPerNode, Overlap.FAILS, longestLoad, Ending.RECOVERY);
+    }
+
+    public Conditions withPartitions() {
+        return with(EnumSet.of(Fault.PARTITION), LONGEST_PARTITION, longestDelay);
+    }
+
+    public Conditions withDelays() {
+        return with(EnumSet.of(Fault.CONTENTION), longestPartition, Fault.MAX_CONTENTION_DELAY);
+    }
+
+    Conditions withCrashes() {
+        return with(EnumSet.of(Fault.CRASH, Fault.POWER_LOSS), longestPartition, longestDelay);
+    }
+
+    private Conditions with(Set<Fault> added, Duration partition, Duration delay) {
+        added.addAll(faults);
+        return new Conditions(added, partition, delay, clientsPerNode, overlap, longestLoad, ending);
+    }
+
+    /** Whether a run with these options stays within the conditions, whatever its seed. */
+    public boolean allow(Options run, Options official) {
+        return (run.nodeCount() == official.nodeCount() || isStress())
+                && faults.containsAll(run.faults())
+                && (!run.partition() || longestPartitionOf(run).compareTo(longestPartition) <= 0)
+                && delayMillis(run, official) <= longestDelay.toMillis()
+                && run.concurrency() <= clientsPerNode * run.nodeCount()
+                && run.timeLimit().compareTo(longestLoad) <= 0;
+    }
+
+    /** The nemesis draws a length of up to twice its interval. */
+    public static Duration longestPartitionOf(Options run) {
+        Duration drawn = run.nemesisInterval().multipliedBy(2);
+        return drawn.compareTo(run.timeLimit()) < 0 ? drawn : run.timeLimit();
+    }
+
+    /** Returns how much longer than in the official run a message can take. An exponential latency has no bound. */
+    public static double delayMillis(Options run, Options official) {
+        double latency = switch (run.latencyDist()) {
+            case CONSTANT -> run.latencyMillis();
+            case UNIFORM -> 2 * run.latencyMillis();
+            case EXPONENTIAL -> run.latencyMillis() > 0 ? Double.POSITIVE_INFINITY : 0;
+        };
+        long heldBack = run.faults().contains(Fault.CONTENTION) ? Fault.MAX_CONTENTION_DELAY.toMillis() : 0;
+        return latency + heldBack - official.latencyMillis();
+    }
+
+    private boolean isStress() {
+        return ending == Ending.RECOVERY;
+    }
+
+    /** Returns the conditions as AsciiDoc: a heading, and a line for each. */
+    public String asList(Options official) {
+        var items = new ArrayList<String>();
+        items.add(clients());
+        if (isStress()) {
+            items.addAll(stressFaults());
+        } else {
+            items.add(partitions());
+            items.add(delays(official));
+        }
+        items.add(end());
+        return "Conditions:\n\n"
+                + items.stream()
+                        .filter(item -> !item.isEmpty())
+                        .map(item -> "* " + item + "\n")
+                        .collect(joining());
+    }
+
+    private String clients() {
+        String load = "Up to %d clients per node send requests, also in bursts, for up to %s."
+                .formatted(clientsPerNode, inWords(longestLoad));
+        return overlap == Overlap.FAILS
+                ? load
+                : load + " A violation that needs more than one client per node is a warning, which only `watch`, a"
+                        + " grade and `--strict` fail.";
+    }
+
+    private String partitions() {
+        return faults.contains(Fault.PARTITION)
+                ? "A partition can last up to " + inWords(longestPartition) + ", and the next can follow at once. It"
+                        + " never cuts a node off from its clients or a store. No other message is lost, and no node"
+                        + " crashes."
+                : "There is no partition, no message is lost, and no node crashes.";
+    }
+
+    private String delays(Options official) {
+        boolean hasPeers = official.nodeCount() > 1;
+        if (longestDelay.isZero()) {
+            return hasPeers ? "A message can overtake an earlier one between the same two nodes." : "";
+        }
+        long roundTripMillis = 2 * (longestDelay.toMillis() + Math.round(official.latencyMillis()));
+        return ("A message %s can be up to %d ms late, and later ones can overtake it. So a round trip can take %d ms."
+                        + " In a few runs with few requests, every message is that late.")
+                .formatted(
+                        hasPeers ? "between nodes, or to or from a store," : "to or from a store",
+                        longestDelay.toMillis(),
+                        roundTripMillis);
+    }
+
+    private List<String> stressFaults() {
+        return List.of(
+                "Messages between nodes can be lost, duplicated and reordered. The network can be partitioned, also in"
+                        + " one direction only.",
+                "A partition can last for minutes, and a copy of any old message can arrive at any later time.",
+                "A node can be slow, pause, or have its wall clock moved. "
+                        + (faults.contains(Fault.CRASH)
+                                ? "It can crash and restart, and in a power loss all nodes do."
+                                : "It does not crash."));
+    }
+
+    private String end() {
+        return switch (ending) {
+            case NOTHING -> "";
+            case RECOVERY -> "The faults end before any final reads, but a latency of up to 20 ms on average stays.";
+            case FINAL_READS ->
+                "After the last request, " + (faults.contains(Fault.PARTITION) ? "the network heals and " : "")
+                        + "ten quiet seconds pass. Then all clients make their final reads at once"
+                        + (longestDelay.isZero() ? "." : ", while messages can still be late.");
+        };
+    }
+
+    private static String inWords(Duration duration) {
+        return duration.toSecondsPart() == 0 ? duration.toMinutes() + " minutes" : duration.toSeconds() + " s";
+    }
+}
