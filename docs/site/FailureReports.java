@@ -15,10 +15,12 @@ import org.jsoup.nodes.Element;
 
 /**
  * Gives each diagram of a failure a link to the HTML report of that run. Only a report's data is stored, beside the
- * diagram, so building the book runs nothing and always uses the report's current code.
+ * generated diagrams, so building the book runs nothing and always uses the report's current code. A page can show a
+ * drawing of the same name from {@code docs/drawings/failures} instead of the generated diagram.
  */
 final class FailureReports {
-    private static final Pattern DIAGRAM = Pattern.compile("(?m)^image::\\S*measured/failures/([\\w-]+)\\.svg\\[");
+    private static final Pattern DIAGRAM =
+            Pattern.compile("(?m)^image::\\S*(?:measured|drawings)/failures/([\\w-]+)\\.svg\\[");
 
     private final Path root;
     private final Map<String, Path> linked = new TreeMap<>();
@@ -38,7 +40,7 @@ final class FailureReports {
     /** Adds the links to a page. A failure that has not been measured since it was added gets none. */
     void link(Path source, Document page) throws IOException {
         List<Path> files = dataFiles(root, source);
-        List<Element> diagrams = page.select(".imageblock:has(svg.spacetime)");
+        List<Element> diagrams = page.select(".imageblock:has(svg.spacetime, svg.failure)");
         for (int i = 0; i < Math.min(files.size(), diagrams.size()); i++) {
             Path data = files.get(i);
             if (Files.exists(root.resolve(data))) {

@@ -74,8 +74,11 @@ public final class SpaceTime {
     }
 
     private double x(String endpoint) {
-        double spacing = (WIDTH - LEFT - 2.0 * LANE_MARGIN) / Math.max(1, lanes.size() - 1);
-        return LEFT + LANE_MARGIN + spacing * lanes.indexOf(laneOf(endpoint));
+        return LEFT + LANE_MARGIN + spacing() * lanes.indexOf(laneOf(endpoint));
+    }
+
+    private double spacing() {
+        return (WIDTH - LEFT - 2.0 * LANE_MARGIN) / Math.max(1, lanes.size() - 1);
     }
 
     /** A message's label stands above its arrow, and any other label beside its moment. */
@@ -102,7 +105,7 @@ public final class SpaceTime {
         String text = client + Shortening.of(row.text(), longest, why).replace(",\"", ", \"");
         String note = Shortening.of(row.note(), longest, why);
         var whole = new LabelLine(text, note);
-        if (whole.length() < columns) {
+        if (whole.length() < columns && !wouldLeaveItsLane(row, whole)) {
             return List.of(whole);
         }
         var wrap = new WordWrap(columns);
@@ -111,6 +114,14 @@ public final class SpaceTime {
                         wrap.rows(note, 0).stream().map(line -> new LabelLine("", line)))
                 .filter(line -> line.length() > 0)
                 .toList();
+    }
+
+    /** Returns whether a message's label, moved left to fit, would begin nearer to another lane than to its sender's. */
+    private boolean wouldLeaveItsLane(Row row, LabelLine line) {
+        double lane = x(row.actor());
+        boolean runsRight =
+                row.message().filter(message -> x(message.to()) > lane).isPresent();
+        return runsRight && WIDTH - CHARACTER_WIDTH * line.length() < lane - spacing() / 2;
     }
 
     private static boolean isStep(Row row) {
@@ -242,13 +253,15 @@ public final class SpaceTime {
                 * strip.label().stream().mapToInt(LabelLine::length).max().orElse(0);
         double lane = row.actor().isEmpty() ? WIDTH : x(row.actor());
         boolean runsLeft = row.message().map(message -> x(message.to()) < lane).orElse(lane + PADDING + width > WIDTH);
-        double anchor = runsLeft ? Math.max(lane - PADDING, LEFT + width) : Math.min(lane + PADDING, WIDTH - width);
         String textColor = row.actor().isEmpty() ? "fault" : color(row.emphasis());
         String noteColor = row.message().filter(Message::isLost).isPresent()
                 ? "fault"
                 : color(row.reply().orElse(row.emphasis()));
         double baseline = strip.top() + 11;
         for (LabelLine line : strip.label()) {
+            double anchor = runsLeft
+                    ? Math.max(lane - PADDING, LEFT + width)
+                    : Math.min(lane + PADDING, WIDTH - CHARACTER_WIDTH * line.length());
             add(
                     "<text class=\"label %s\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s",
                     textColor, anchor, baseline, runsLeft ? "end" : "start", Entities.escape(line.text()));

@@ -43,7 +43,7 @@ class BookTest extends WithPress {
             assertTrue(!page.isChapter() || html.contains("class=\"keyword\""), page + " shows no code");
             assertTrue(!html.matches("(?s).*<(script|link|img)[^>]+(src|href)=\"(https?:)?//.*"), page + " fetches");
             assertEquals(
-                    Jsoup.parse(html).select("svg.spacetime").size(),
+                    Jsoup.parse(html).select("svg.spacetime, svg.failure").size(),
                     Jsoup.parse(html).select(".imageblock a[href^=report-]").size(),
                     page + " has a failure without a report");
         }

@@ -26,6 +26,7 @@ import site.Checks;
 import site.Course;
 import site.Orphans;
 import site.Recipe;
+import site.RecordedRun;
 import site.Result;
 import site.RunPicture;
 import site.RunPictures;
@@ -115,7 +116,14 @@ class MeasuredTest {
         var report = Json.MAPPER.readTree(Files.readString(recipe.file(".json")));
         assertEquals(ReportPage.DATA_VERSION, report.get("version").asInt(), refresh(recipe));
         assertEquals(recipe.command(), report.get("replay").asString(), refresh(recipe));
-        assertEquals(storedPicture(recipe), new SpaceTime(report).svg(), refresh(recipe));
+        if (!isDrawnByHand(recipe)) {
+            assertEquals(storedPicture(recipe), new SpaceTime(report).svg(), refresh(recipe));
+        }
+    }
+
+    private static boolean isDrawnByHand(Recipe recipe) {
+        return Files.exists(
+                Path.of("docs/drawings/failures").resolve(recipe.file(".svg").getFileName()));
     }
 
     static Stream<Recipe> failures() throws IOException {
@@ -130,13 +138,25 @@ class MeasuredTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("failuresToRepeat")
     void aFailureHappensAgain(Recipe recipe) throws IOException {
-        String output = Check.run(recipe.words()).out();
+        String output = isDrawnByHand(recipe)
+                ? repeatStoredRun(recipe)
+                : Check.run(recipe.words()).out();
         assertContains(output, ": " + recipe.command());
         PrintedTrace.in(output.lines().toList()).assertWholeOrSaysSo();
         if (Result.of(ROOT, recipe).shown(ROOT).isPresent()) { // a page may show only the diagram
             int begin = output.lastIndexOf('\n', output.indexOf("  ✗ ")) + 1;
             assertShown(recipe, output.substring(begin));
         }
+    }
+
+    /** Returns what the command prints. It must make the stored run, which {@code DrawnFailuresTest} relies on. */
+    private String repeatStoredRun(Recipe recipe) throws IOException {
+        Path page = folder.resolve("report.html");
+        String output = Check.run(recipe.words(), "--report", page.toString()).out();
+        RecordedRun stored = RecordedRun.of(Json.MAPPER.readTree(recipe.file(".json")));
+        RecordedRun repeated = RecordedRun.of(Json.MAPPER.readTree(ReportPage.dataIn(Files.readString(page))));
+        assertTrue(stored.equals(repeated), refresh(recipe));
+        return output;
     }
 
     static Stream<Recipe> outputs() throws IOException {

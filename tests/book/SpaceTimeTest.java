@@ -2,7 +2,6 @@ package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static testing.Texts.assertContains;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -57,10 +56,12 @@ class SpaceTimeTest {
         }
     }
 
+    /** Together with its reply, the label of n1's read is too long to begin at n1's lane. */
     @Test
-    void thePictureOfAStaleCounterShowsTheCounter() {
-        String labels = String.join(" ", texts(report("5c-trusted-counter"), ".label"));
-        assertContains(labels, "0 → 1", "1 → 2", "[0 701] [1 702]");
+    void aRequestsLabelBeginsAtItsSender() {
+        Document picture = draw(report("4-one-key-plain"));
+        double lane = number(picture.expectFirst(".name:contains(n1)"), "x");
+        assertEquals(lane, number(picture.expectFirst(".label:contains(read counter)"), "x"), 10);
     }
 
     /** The same field changes twice, and only the second change is wrong. */

@@ -1,0 +1,137 @@
+package claims;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import node.Json;
+import org.jsoup.Jsoup;
+import site.RecordedRun;
+import site.RecordedRun.Message;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The drawings in {@code docs/drawings/failures} have the values of the stored reports that they link to, in the same
+ * order. {@code MeasuredTest} checks that the pages' commands still make those runs.
+ */
+final class DrawnFailuresTest {
+    /** A text of the drawing, and parts of the event that it stands for, as {@link #events} describes it. */
+    private record Step(String label, List<String> parts) {
+        boolean matches(String event) {
+            return parts.stream().allMatch(event::contains);
+        }
+    }
+
+    @Claim(page = "challenges/5c.adoc", says = "n1 trusts its cached counter, so its polls never return 702")
+    void aPollTrustsAStaleCounter() throws IOException {
+        assertDrawn(
+                "5c-trusted-counter",
+                step("client sends 701", "n1 receives {type:send,key:9,msg:701}"),
+                step("counter = 1", "lin-kv sets values[next 9] to 1"),
+                step("cached counter 1", "n1 sets cachedCounters[9] to 1"),
+                step("offset 0: 701", "n1 sends {type:write,key:message 9 0,value:701}"),
+                step("client sends 702", "n0 receives {type:send,key:9,msg:702}"),
+                step("counter = 2", "lin-kv sets values[next 9] to 2"),
+                step("cached counter 2", "n0 sets cachedCounters[9] to 2"),
+                step("offset 1: 702", "n0 sends {type:write,key:message 9 1,value:702}"),
+                step("returns 701", "n1 sends {type:poll_ok,msgs:{9:[[0,701]]}}", "offsets:{9:0}"),
+                step("returns 701, 702", "n0 sends {type:poll_ok,msgs:{9:[[0,701],[1,702]]}}", "offsets:{9:0}"));
+    }
+
+    @Claim(page = "challenges/5c.adoc", says = "so the consumer skips offsets 2 and 4")
+    void aPollOvertakesABatch() throws IOException {
+        assertDrawn(
+                "5c-unstable",
+                step("offset 3: 701", "n1 sends {type:send_ok,offset:3}", "msg:701"),
+                step("offset 2: 702", "n0 sends {type:send_ok,offset:2}", "msg:702"),
+                step("offset 4: 704", "n0 sends {type:send_ok,offset:4}", "msg:704"),
+                step("offset 5: 703", "n1 sends {type:send_ok,offset:5}", "msg:703"),
+                step("poll from 0", "n1 receives {type:poll,", "8:0"),
+                step("offsets 3 and 5", "n1 sends {type:poll_ok,msgs:{8:[[3,701],[5,703]]}}"),
+                step("batch: offsets 2 and 4", "n0 sends {type:sync,", "offset:2,msg:702", "offset:4,msg:704"));
+    }
+
+    @Claim(page = "challenges/5b.adoc", says = "A delayed reply leaves a gap at offset 1")
+    void aPollStepsOverAGap() throws IOException {
+        assertDrawn(
+                "5b-offsets-replicated",
+                step("offset 0: 701", "n0 sets logs[9][0] to [0,701]"),
+                step("send 702", "n0 receives {type:send,key:9,msg:702}"),
+                step("counter 1 → 2", "lin-kv sends {type:cas_ok}", "key:next 9,from:1,to:2"),
+                step("send 703", "n0 receives {type:send,key:9,msg:703}"),
+                step("counter 2 → 3", "n0 sends {type:cas,key:next 9,from:2,to:3"),
+                step("703 gets offset 2", "n0 receives {type:cas_ok}", "key:next 9,from:2,to:3"),
+                step("offset 2: 703", "n0 sets logs[9][2] to [2,703]"),
+                step("poll from 0", "n0 receives {type:poll,", "9:0"),
+                step("offsets 0 and 2", "n0 sends {type:poll_ok,msgs:{9:[[0,701],[2,703]]}}"),
+                step("702 gets offset 1", "at 1 s: n0 receives {type:cas_ok}", "key:next 9,from:1,to:2"),
+                step("offset 1: 702", "n0 sets logs[9][1] to [1,702]"));
+    }
+
+    private static Step step(String label, String... parts) {
+        return new Step(label, List.of(parts));
+    }
+
+    private static void assertDrawn(String name, Step... steps) throws IOException {
+        Path drawing = Path.of("docs/drawings/failures", name + ".svg");
+        List<String> labels = Jsoup.parse(drawing).select("text").eachText();
+        assertEquals(
+                List.of(),
+                Stream.of(steps).filter(step -> !labels.contains(step.label())).toList(),
+                "steps that " + drawing + " lacks");
+
+        Path report = Path.of("docs/measured/failures", name + ".json");
+        List<String> events = events(Json.MAPPER.readTree(report));
+        int next = 0;
+        for (Step step : steps) {
+            while (next < events.size() && !step.matches(events.get(next))) {
+                next++;
+            }
+            assertTrue(
+                    next < events.size(),
+                    () -> "Redraw %s and correct its page. After the earlier steps, its run lacks %s:\n%s"
+                            .formatted(drawing, step, String.join("\n", events)));
+            next++;
+        }
+    }
+
+    /** Describes each message and each change of a field. The report's format is {@code RunData}. */
+    private static List<String> events(JsonNode report) {
+        List<Message> messages = RecordedRun.of(report).messages();
+        var events = new ArrayList<String>();
+        for (JsonNode event : report.get("events")) {
+            String kind = report.at("/kinds/" + event.get(0)).stringValue();
+            long seconds = event.get(1).longValue() / 1_000_000;
+            String actor = report.at("/endpoints/" + event.get(2) + "/name").asString("");
+            int subject = event.get(3).intValue();
+            String action = switch (kind) {
+                case "SEND" -> "sends " + describe(messages.get(subject), messages);
+                case "RECEIVE" -> "receives " + describe(messages.get(subject), messages);
+                case "CHANGE" -> "sets " + describeChange(report.get("changes").get(subject), report.get("texts"));
+                default -> "";
+            };
+            if (!action.isEmpty()) {
+                events.add("at " + seconds + " s: " + actor + " " + action.replace("\"", ""));
+            }
+        }
+        return events;
+    }
+
+    private static String describe(Message message, List<Message> messages) {
+        String body = message.body()
+                .deepCopy()
+                .remove(List.of("msg_id", "in_reply_to"))
+                .toString();
+        boolean isReply = message.request() >= 0;
+        return isReply ? body + " in reply to " + describe(messages.get(message.request()), messages) : body;
+    }
+
+    private static String describeChange(JsonNode change, JsonNode texts) {
+        String field = texts.path(change.get(0).intValue()).asString("");
+        return field + " to " + texts.path(change.get(2).intValue()).asString("?");
+    }
+}
