@@ -56,8 +56,8 @@ public final class Pictures {
             return Map.of();
         }
         String stage = page.name();
-        StageScores compared = StageScores.compared(root, stage, text);
-        Map<String, Supplier<String>> byName = new TradeOffs(compared, text).svgs();
+        StageScores scores = StageScores.of(root, stage);
+        Map<String, Supplier<String>> byName = new TradeOffs(scores, text).svgs();
         Set<Path> shown = Orphans.referencedBy(root, page.source());
         var files = new TreeMap<Path, String>();
         byName.forEach((name, content) -> {
@@ -67,7 +67,7 @@ public final class Pictures {
             }
         });
         for (Ladder ladder : Ladder.in(stage, text)) {
-            var table = FigureTable.ladder(root, StageScores.of(root, stage), text, ladder.name());
+            var table = FigureTable.ladder(root, scores, text, ladder.name());
             files.put(
                     table.picture(), BarPicture.svg(table.bars(), "The designs of stage " + stage + ", step by step"));
         }

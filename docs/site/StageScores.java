@@ -101,18 +101,6 @@ public record StageScores(String stage, String arguments, double bound, List<Sco
     }
 
     /**
-     * Returns the scores of the designs in all of a chapter's tables.
-     *
-     * @throws BrokenBook if one of them has not been measured
-     */
-    static StageScores compared(Path root, String stage, String chapter) throws IOException {
-        var designs = new ArrayList<String>();
-        Ladder.in(stage, chapter).forEach(ladder -> designs.addAll(ladder.designs()));
-        designs.addAll(comparedIn(chapter));
-        return of(root, stage).withOtherStages(root, designs).withSolution(designs);
-    }
-
-    /**
      * Adds the solutions of the other stages among these designs.
      *
      * @throws BrokenBook if one of them was measured in a different run

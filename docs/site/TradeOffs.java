@@ -7,13 +7,8 @@ import java.util.function.Supplier;
 import plot.Plot;
 
 /**
- * The trade-off plots of a chapter. Each has the designs of one table, and is drawn if the chapter shows its file in
- * {@code docs/measured/stages}:
- *
- * <pre>
- * 5c.svg               the solution and the designs of :compare:
- * 3d-steps-main.svg    the designs of :ladder-main:, with its steps as arrows
- * </pre>
+ * The trade-off plots of a chapter. Each has the designs of one ladder, with its steps as arrows, and is drawn if the
+ * chapter shows its file in {@code docs/measured/stages}: {@code 3d-steps-main.svg} for {@code :ladder-main:}.
  *
  * <p>An attribute such as {@code :name-flat-tree: star} gives a design the name that the text uses.
  *
@@ -23,28 +18,18 @@ record TradeOffs(StageScores measured, String chapter) {
     /** Returns the plots by their file names. */
     Map<String, Supplier<String>> svgs() {
         var svgs = new LinkedHashMap<String, Supplier<String>>();
-        svgs.put(measured.stage() + ".svg", this::comparison);
         for (Ladder ladder : Ladder.in(measured.stage(), chapter)) {
             svgs.put(measured.stage() + "-steps-" + ladder.name() + ".svg", () -> steps(ladder));
         }
         return svgs;
     }
 
-    private String comparison() {
-        List<Score> scores =
-                measured.withSolution(StageScores.comparedIn(chapter)).scores();
-        return svg(scores.stream().map(Score::name).toList(), List.of());
-    }
-
     private String steps(Ladder ladder) {
         List<Plot.Step> steps = ladder.steps().stream()
                 .map(step -> new Plot.Step(design(step.baseline()), design(step.design())))
                 .toList();
-        return svg(ladder.designs(), steps);
-    }
-
-    private String svg(List<String> designs, List<Plot.Step> steps) {
-        return new Plot(measured.stage(), designs.stream().map(this::design).toList(), steps).tradeOff();
+        List<Plot.Design> designs = ladder.designs().stream().map(this::design).toList();
+        return new Plot(measured.stage(), designs, steps).tradeOff();
     }
 
     private Plot.Design design(String design) {

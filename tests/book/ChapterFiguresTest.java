@@ -12,7 +12,6 @@ import org.jsoup.nodes.Document;
 import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.Test;
 import site.Ladder;
-import site.StageScores;
 
 /** The plots and the tables of faults have the right designs. Other tests check that they are up to date. */
 class ChapterFiguresTest {
@@ -25,13 +24,6 @@ class ChapterFiguresTest {
         assertEquals(ladder.steps().size(), svg.select(".step").size());
         List<String> names = svg.select(".named").eachText();
         assertTrue(names.contains("star") && !names.contains("flat-tree"), names::toString);
-    }
-
-    @Test
-    void aPlotOfAComparisonHasOnlyItsRows() throws IOException {
-        int variants = StageScores.comparedIn(chapter("5c")).size();
-
-        assertEquals(variants + 1, plot("5c").select("circle").size());
     }
 
     @Test

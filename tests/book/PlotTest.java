@@ -21,7 +21,7 @@ class PlotTest {
 
     @Test
     void comparingAVariantWithoutAScoreIsAnError(@TempDir Path folder) throws IOException {
-        var root = SmallBook.in(folder, ":compare: typo");
+        var root = SmallBook.in(folder, ":ladder-main: answer typo\n:step-typo: Batch");
         SmallBook.addScores(root);
         var chapter = BookTest.chapters().getFirst();
         var broken = assertThrows(BrokenBook.class, () -> new Pictures(root).drawn(chapter));
