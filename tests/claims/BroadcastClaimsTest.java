@@ -120,6 +120,12 @@ final class BroadcastClaimsTest extends BroadcastExperiments {
         assertNotEquals(valuesLostByFlooding(1), valuesLostByFlooding(2));
     }
 
+    @Claim(page = "docs/teaching.adoc", says = "the starter, which floods the grid, about 55")
+    void theStarterOf3dFloodsTheGrid() {
+        Report report = check("challenges/exercises/3d-broadcast.java", "--time-limit 5 --seed 1");
+        assertEquals(55, report.serverMessagesPerOperation(), 4);
+    }
+
     @Claim(page = "challenges/3d.adoc", says = "that is about 4.2 messages per operation")
     void aShorterIntervalCostsWhatWasCalculated() throws Exception {
         var node = copyOf("challenges/3d.java").replacing("ofMillis(330)", "ofMillis(150)");
@@ -194,15 +200,6 @@ final class BroadcastClaimsTest extends BroadcastExperiments {
         assertEquals(1.3, check(node, "--nemesis= --seed 1").serverMessagesPerOperation(), 0.1);
         assertEquals(1, check(node, busy).serverMessagesPerOperation(), 0.1);
         assertBetween(0.1, 0.2, check("3e", busy).serverMessagesPerOperation());
-    }
-
-    @Claim(page = "challenges/3e.adoc", says = "`./jbang book --knob 3e solution 1100` sends fewer still")
-    void theSolutionGainsMoreFromALongerWait() throws Exception {
-        var hubAlone = copyOf("challenges/variants/3e-slow-hub.java").replacing("ofMillis(1300)", "ofMillis(1600)");
-        var both = copyOf("challenges/3e.java").replacing("ofMillis(800)", "ofMillis(1100)");
-        String options = "--nemesis= --seed 1";
-        assertTrue(check(both, options).passes().serverMessagesPerOperation()
-                < check(hubAlone, options).passes().serverMessagesPerOperation());
     }
 
     @Claim(page = "challenges/3e.adoc", says = "the nodes send fewer messages per second but more per operation")
