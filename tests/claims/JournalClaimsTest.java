@@ -71,7 +71,7 @@ final class JournalClaimsTest extends LogExperiments {
         return write;
     }
 
-    @Claim(page = PAGE, says = "n1 promised time 3 without saving it, and must never use offset 7")
+    @Claim(page = PAGE, says = "n1 promises time 3 without saving it, and must never use that time's offset, 7")
     void thePeersJournalsRestoreTheClock() throws Exception {
         var ownOnly = copyOf(FILE).replacing("peers().forEach(this::replay);", "");
         assertEquals(7, offsetAfterARestart(start(2, ownOnly)));

@@ -258,7 +258,7 @@ final class TransactionTradeOffsTest extends TransactionExperiments {
         check(node, options + " --consistency-models read-atomic").failsWith("fractured-read");
     }
 
-    @Claim(page = "challenges/6c.adoc", says = "The command reports that level as violated too, but for the cycles")
+    @Claim(page = "challenges/6c.adoc", says = "The command reports that level as violated too, because of the cycles")
     void theReplayNamesBothMistakes() {
         String options = "--consistency-models read-atomic --time-limit 5 --nemesis-interval 1 --seed 1";
         check(variant("6c-write-by-write"), options)
