@@ -14,8 +14,8 @@ import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stage 3c: broadcast despite partitions. A partition silently drops all messages between two groups of nodes, for
- * seconds at a time. Ten seconds after the last one heals, every node must have every acknowledged value.
+ * Stage 3c: broadcast despite partitions. A partition silently drops all messages between two groups of nodes, until it
+ * heals. Ten seconds after the last one heals, every node must have every acknowledged value.
  *
  * <p>{@code rpc(node, request)} awaits a reply or throws {@link RpcError}. {@code go(task)} starts a background task.
  */

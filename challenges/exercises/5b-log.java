@@ -20,7 +20,7 @@ import tools.jackson.databind.JsonNode;
  * same messages at the same offsets.
  *
  * <p>The nodes may send each other any messages. They may also use the linearizable store, through
- * {@code kv.Kv} and {@code Kv.LIN}. There are no faults.
+ * {@code kv.Kv} and {@code Kv.LIN}.
  */
 final class Stage5b extends Node {
     record Send(String key, JsonNode msg) implements Request<SendOk> {}

@@ -98,7 +98,9 @@ final class CheckPrinter {
             result = Checks.run(Plan.of(request), monitor);
         }
         table.print(result, verbosity.verbose, toExplain(result));
-        if (result.decisiveRun().filter(run -> !run.failed() && run.trial().stress().isPresent()).isPresent()) {
+        if (result.decisiveRun()
+                .filter(run -> !run.failed() && run.trial().stress().isPresent())
+                .isPresent()) {
             print("    stress runs check safety and recovery, but not limits or availability");
         }
         if (isBroker(request)) {

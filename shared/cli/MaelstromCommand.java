@@ -117,7 +117,8 @@ final class MaelstromCommand extends Verb {
         if (given.contains(Arguments.DISK_QUOTA)) {
             throw new UserError("Maelstrom has no " + Arguments.DISK_QUOTA + ". Remove it, or use check.");
         }
-        WHOLE_NUMBERS.forEach(option -> RunOptions.of(given).value(option)
+        WHOLE_NUMBERS.forEach(option -> RunOptions.of(given)
+                .value(option)
                 .filter(value -> !value.matches("[0-9]+"))
                 .ifPresent(value -> {
                     throw new UserError("Maelstrom takes only a whole number for " + option + ", and not " + value

@@ -16,7 +16,7 @@ final class SeedOptions {
             description =
                     "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
                             + " nodes. Default: up to 20, stopping at the first that fails; with processes as many as"
-                            + " --jobs; 1 for stage 7. With fewer, the small and extra runs are left out. Otherwise a"
+                            + " --jobs; 1 for stage 7. With fewer, the other kinds of run are left out. Otherwise a"
                             + " small run that fails ends the check.")
     private Integer seedCount;
 
@@ -29,7 +29,9 @@ final class SeedOptions {
     @Option(
             names = "--seed",
             paramLabel = "K",
-            description = "Run only this seed. The same seed always gives the same simulated run.")
+            description =
+                    "Run only this seed. With the same options, it always gives the same simulated run. To repeat a"
+                            + " failure, copy its whole Replay line.")
     private Long seed;
 
     /** @throws UserError if the options contradict each other or are out of range */

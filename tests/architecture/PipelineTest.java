@@ -32,9 +32,7 @@ class PipelineTest {
         assertEquals(Set.of("bench.check.SeedRun"), usersOf("bench.check.\\w*Runner.run\\("));
         assertEquals(Set.of("bench.check.Checks"), usersOf("bench.check.SeedRun."));
         assertEquals(Set.of("bench.check.Checks", "bench.search.Search"), usersOf("bench.run.Seeds."));
-        assertEquals(
-                Set.of("bench.plan.Planner"),
- usersOf("bench.plan.(DefaultSeeds.|(StressRuns|RunSeries).<init>)"));
+        assertEquals(Set.of("bench.plan.Planner"), usersOf("bench.plan.(DefaultSeeds.|(StressRuns|RunSeries).<init>)"));
     }
 
     @Test

@@ -14,4 +14,10 @@ class SideBySideTest {
     void lightRunsShareACoreButTimedOnesRunAlone(String stage, int cores, int runs) {
         assertEquals(runs, SideBySide.runs(Target.named(stage).trials(List.of()), cores));
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0", "2, 0", "3d, 2", "4, 16"})
+    void smallRunsGoOnBesideTheOthersOnlyIfTheyMostlyWait(String stage, int runs) {
+        assertEquals(runs, SideBySide.smallRuns(Target.named(stage).trials(List.of()), 2));
+    }
 }

@@ -41,7 +41,8 @@ class TaskTextTest {
     void aTaskWithSeveralNodesSaysThatMessagesCanOvertake(String stage) {
         int nodes = Target.named(stage).trials(List.of()).getFirst().options().nodeCount();
 
-        assertEquals(nodes > 1, Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
+        assertEquals(
+                nodes > 1, Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
     }
 
     static List<String> stagesWithStepRules() {

@@ -27,7 +27,8 @@ public record CheckRequest(
         StopRule stop,
         boolean inspectsNode,
         boolean keepsHistories,
-        List<RunLimit> limits) implements PlanRequest {
+        List<RunLimit> limits)
+        implements PlanRequest {
 
     /** Returns the request of a plain {@code check} with these options. */
     public static CheckRequest of(Subject subject, List<String> options) {

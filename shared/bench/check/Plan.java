@@ -38,7 +38,8 @@ public record Plan(CheckRequest request, List<Batch> batches) {
 
     public static Plan of(CheckRequest request) {
         List<RunSeries> selected = new Planner(request).select();
-        var batches = mainBatches(request, selected.stream().filter(RunSeries::isMain).toList());
+        var batches =
+                mainBatches(request, selected.stream().filter(RunSeries::isMain).toList());
         boolean inspectsNode = request.inspectsNode(); // among the small runs too, so that a flaw shows at once
         for (RunSeries series : selected) {
             if (!series.isMain()) {

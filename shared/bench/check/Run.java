@@ -22,7 +22,14 @@ import java.util.Optional;
  * @param options the options of {@code check} that, with {@code --seed}, replay it
  * @param load is present if the machine was busy
  */
-public record Run(Phase phase, RunKind kind, boolean isMain, Trial trial, RunOptions options, Outcome outcome, Optional<Load> load) {
+public record Run(
+        Phase phase,
+        RunKind kind,
+        boolean isMain,
+        Trial trial,
+        RunOptions options,
+        Outcome outcome,
+        Optional<Load> load) {
     public long seed() {
         return outcome.seed();
     }

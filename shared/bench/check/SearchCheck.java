@@ -70,7 +70,8 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
     private static Run asRun(Failure failure, CheckRequest request) {
         String schedule = failure.trial().schedule().orElseThrow().toString();
         RunOptions options = request.options().followedBy(List.of(SCHEDULE, schedule));
-        return new Run(Phase.SEARCH, RunKind.OFFICIAL, true, failure.trial(), options, failure.outcome(), Optional.empty());
+        return new Run(
+                Phase.SEARCH, RunKind.OFFICIAL, true, failure.trial(), options, failure.outcome(), Optional.empty());
     }
 
     /** Returns the faults that the user asked for, or else all that the stage must survive. */

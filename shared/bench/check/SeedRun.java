@@ -104,7 +104,7 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         return Optional.of(limited.with(outcome));
     }
 
-    /** A small or extra run is never vacuous, because it cannot pass a node anyway. */
+    /** Beside the official and stress runs, none is vacuous, because it cannot pass a node anyway. */
     private Run ruled(Run run, Proof proof, Strictness strictness) {
         if (run.isMain() || run.phase() == Phase.STRESS_RUNS) {
             return run.kind().canPass() ? run : asReplay(run, proof);

@@ -74,7 +74,7 @@ final class Selection {
                 .toList();
         return new Run(
                 chosen.phase(),
- chosen.kind(),
+                chosen.kind(),
                 false,
                 chosen.trial().with(strictness),
                 chosen.options(),

@@ -40,7 +40,9 @@ public final class SideBySide {
      */
     public static int smallRuns(List<Trial> trials, int cores) {
         Trial first = trials.getFirst();
-        if (!first.workload().generator(first.options(), new SplittableRandom(0)).needsQuietPeriod()) {
+        if (!first.workload()
+                .generator(first.options(), new SplittableRandom(0))
+                .needsQuietPeriod()) {
             return 0;
         }
         return Math.clamp(

@@ -56,7 +56,8 @@ public final class ExplanationText {
         if (hasCause) {
             lines.addAll(of(explanation, afterSeed));
         } else {
-            lines.addAll(endingWith("  Report: " + explanation.replay() + " --report run.html", explanation, afterSeed));
+            lines.addAll(
+                    endingWith("  Report: " + explanation.replay() + " --report run.html", explanation, afterSeed));
         }
         return lines;
     }
@@ -82,7 +83,10 @@ public final class ExplanationText {
 
     /** What a cluster is stuck on comes first. Any other diagnosis follows the events that it is about. */
     private static List<String> body(
-            Explanation explanation, String afterSeed, List<String> gap, BiFunction<String, String, List<String>> paragraph) {
+            Explanation explanation,
+            String afterSeed,
+            List<String> gap,
+            BiFunction<String, String, List<String>> paragraph) {
         List<String> diagnosis = diagnosis(explanation, paragraph);
         Stream<List<String>> parts;
         if (isAboutStall(explanation) || Cause.ENDLESS_WAIT.label().equals(explanation.cause())) {
@@ -93,7 +97,8 @@ public final class ExplanationText {
         return parts.flatMap(List::stream).toList();
     }
 
-    private static List<String> ruleFirst(Explanation explanation, String afterSeed, Function<String, List<String>> paragraph) {
+    private static List<String> ruleFirst(
+            Explanation explanation, String afterSeed, Function<String, List<String>> paragraph) {
         var lines = new ArrayList<>(List.of(verdict(explanation, afterSeed)));
         sentences(explanation).stream().map(paragraph).forEach(lines::addAll);
         lines.addAll(fields(explanation));

@@ -36,7 +36,8 @@ record ExtremeRuns(Conditions conditions, Trial official) {
             rows.add(new Row(LONG_PARTITION, 351, 3 * seeds - 2, 0, SHORT_RUN, longPartition(0.2)));
         }
         if (conditions.longestDelay().isPositive()) {
-            long millis = Math.round(official.options().latencyMillis()) + conditions.longestDelay().toMillis();
+            long millis = Math.round(official.options().latencyMillis())
+                    + conditions.longestDelay().toMillis();
             String constant = "--latency " + millis;
             String uniform = "--latency " + millis / 2 + " --latency-dist uniform";
             // A node may need a round trip for each value that it returns, and must still reply in time.
@@ -49,7 +50,9 @@ record ExtremeRuns(Conditions conditions, Trial official) {
 
     /** Every client has a request under way at the same time. */
     private String crowd() {
-        int operations = Math.max(MIN_CROWD_OPERATIONS, conditions.clientsPerNode() * official.options().nodeCount());
+        int operations = Math.max(
+                MIN_CROWD_OPERATIONS,
+                conditions.clientsPerNode() * official.options().nodeCount());
         return "--concurrency %dn --rate %d --time-limit %s --nemesis="
                 .formatted(conditions.clientsPerNode(), CROWD_RATE, (double) operations / CROWD_RATE);
     }

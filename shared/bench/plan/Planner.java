@@ -29,7 +29,8 @@ public final class Planner {
         Row official = find(RunKind.OFFICIAL).orElseThrow();
         this.plainMain = find(RunKind.STRESS).orElse(official);
         // The workshop measures the official runs, and an option or a limit is about those too.
-        boolean isPlain = request.options().isEmpty() && !request.hasLimits() && request.strictness() != Strictness.OFFICIAL;
+        boolean isPlain =
+                request.options().isEmpty() && !request.hasLimits() && request.strictness() != Strictness.OFFICIAL;
         this.main = switch (request.mode()) {
             case DEFAULT -> isPlain ? plainMain : official;
             case EXERCISE, OFFICIAL -> official;
@@ -40,8 +41,11 @@ public final class Planner {
     /** Returns the main series, and then the others in the order of the table. */
     public List<RunSeries> select() {
         var selected = new ArrayList<>(replayed().map(List::of).orElseGet(() -> series(main, request.options(), true)));
-        boolean isDeclared = request.stage().flatMap(stage -> Stages.find(stage.id())).isPresent();
-        if (request.mode() == Mode.OFFICIAL || !isDeclared || !Omission.namingOptions(request).isEmpty()) {
+        boolean isDeclared =
+                request.stage().flatMap(stage -> Stages.find(stage.id())).isPresent();
+        if (request.mode() == Mode.OFFICIAL
+                || !isDeclared
+                || !Omission.namingOptions(request).isEmpty()) {
             return selected;
         }
         for (RunOptions given : optionsToTry()) {
@@ -121,7 +125,8 @@ public final class Planner {
             }
             default -> {
                 Strictness strictness = row.defersStrictness() ? Strictness.DEFAULT : request.strictness();
-                LongFunction<Trial> trials = seed -> request.trials(options.apply(seed)).getFirst().with(strictness);
+                LongFunction<Trial> trials =
+                        seed -> request.trials(options.apply(seed)).getFirst().with(strictness);
                 yield List.of(new RunSeries(row, false, row.seeds(request.isSimulated()), trials, options));
             }
         };
@@ -133,7 +138,9 @@ public final class Planner {
                 && given.isEmpty()
                 && request.mode() != Mode.OFFICIAL
                 && request.strictness() != Strictness.OFFICIAL;
-        return isAmbiguous ? RunOptions.parse("--node-count " + official.options().nodeCount()) : given;
+        return isAmbiguous
+                ? RunOptions.parse("--node-count " + official.options().nodeCount())
+                : given;
     }
 
     /** A number of seeds applies to the main runs, and to those that would be the main ones without faults or limits. */
@@ -141,7 +148,8 @@ public final class Planner {
         int usual = usualSeeds(row, given);
         return switch (request.seeds()) {
             case SeedChoice.First(int count) when isMain || hasFewSeeds() -> DefaultSeeds.first(count, trials);
-            case SeedChoice.First(int count) when isPlainMain(row, given) -> DefaultSeeds.first(Math.max(count, usual), trials);
+            case SeedChoice.First(int count)
+            when isPlainMain(row, given) -> DefaultSeeds.first(Math.max(count, usual), trials);
             case SeedChoice.First _, SeedChoice.Default _ -> DefaultSeeds.first(usual, trials);
             case SeedChoice.From(long first) -> DefaultSeeds.from(first, usual, trials);
             case SeedChoice.Listed(List<Long> listed) -> listed;
@@ -155,7 +163,8 @@ public final class Planner {
         if (!request.isSimulated()) {
             return request.parallelism();
         }
-        boolean standsAlone = !given.isEmpty() || request.mode() == Mode.OFFICIAL || request.strictness() == Strictness.OFFICIAL;
+        boolean standsAlone =
+                !given.isEmpty() || request.mode() == Mode.OFFICIAL || request.strictness() == Strictness.OFFICIAL;
         return standsAlone ? RunKinds.MANY_SEEDS : row.simulated();
     }
 

@@ -87,14 +87,19 @@ public final class RunKinds {
     /** In the tiny runs, logical clocks tie. In the longer ones, one batch of a node overtakes another. */
     private static final List<Row> TRANSACTION_RACES = List.of(
             race(201, 0, 8, CONTENTION + "--rate 50 --time-limit 0.1 --key-count 1 --nemesis="),
-            race(209, 0, 4, CONTENTION + "--concurrency 4n --rate 300 --time-limit 1 --key-count 2"
-                    + " --max-writes-per-key 4 --nemesis="),
+            race(
+                    209,
+                    0,
+                    4,
+                    CONTENTION + "--concurrency 4n --rate 300 --time-limit 1 --key-count 2"
+                            + " --max-writes-per-key 4 --nemesis="),
             race(213, 0, 3, CONTENTION + "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
 
     /** A transaction reads a peer's write and overwrites it within one tick of a wall clock, as the key's last write. */
     private static final List<Row> REPLICATION_RACES = Stream.concat(
                     TRANSACTION_RACES.stream(),
-                    Stream.of(race(216, 4, 1, "--rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis=")))
+                    Stream.of(race(
+                            216, 4, 1, "--rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis=")))
             .toList();
 
     /**
@@ -144,12 +149,27 @@ public final class RunKinds {
                     case "2" -> new Tuning(3, RunBudget.IDS, ID_RACES, "--time-limit 165");
                     case "3a" -> new Tuning(MANY_SEEDS, RunBudget.ONE_NODE, List.of(), "--time-limit 120");
                     case "3b" -> new Tuning(MANY_SEEDS, RunBudget.BROADCAST, BROADCAST_RACES, "--time-limit 120");
-                    case "3c" -> new Tuning(MANY_SEEDS, RunBudget.BROADCAST, BROADCAST_RACES, "--time-limit 120 --nemesis-interval 40");
-                    case "3d", "3e" -> new Tuning(5, RunBudget.LARGE_BROADCAST, LARGE_BROADCAST_RACES, "--rate 10 --time-limit 60 --nemesis=partition");
+                    case "3c" ->
+                        new Tuning(
+                                MANY_SEEDS,
+                                RunBudget.BROADCAST,
+                                BROADCAST_RACES,
+                                "--time-limit 120 --nemesis-interval 40");
+                    case "3d", "3e" ->
+                        new Tuning(
+                                5,
+                                RunBudget.LARGE_BROADCAST,
+                                LARGE_BROADCAST_RACES,
+                                "--rate 10 --time-limit 60 --nemesis=partition");
                     case "4" -> new Tuning(MANY_SEEDS, RunBudget.COUNTER, COUNTER_RACES, "--time-limit 80");
                     case "5a", "5b", "5c" -> new Tuning(3, RunBudget.LOG, LOG_RACES, longLog);
                     case "6a" -> new Tuning(3, RunBudget.TRANSACTIONS, TRANSACTION_RACES, longTransactions);
-                    case "6b" -> new Tuning(3, RunBudget.TRANSACTIONS, REPLICATION_RACES, longTransactions + " --nemesis=partition");
+                    case "6b" ->
+                        new Tuning(
+                                3,
+                                RunBudget.TRANSACTIONS,
+                                REPLICATION_RACES,
+                                longTransactions + " --nemesis=partition");
                     case "6c" -> new Tuning(3, RunBudget.TRANSACTIONS, REPLICATION_RACES, longTransactions);
                     default -> null;
                 });

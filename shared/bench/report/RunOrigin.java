@@ -83,7 +83,8 @@ public final class RunOrigin {
         Duration partition = Conditions.longestPartitionOf(run);
         if (!run.partition() && official.partition()) {
             differences.add("no partitions");
-        } else if (run.partition() && !(official.partition() && run.nemesisInterval().equals(official.nemesisInterval()))) {
+        } else if (run.partition()
+                && !(official.partition() && run.nemesisInterval().equals(official.nemesisInterval()))) {
             differences.add("partitions of up to " + RunDescription.seconds(partition));
         }
         double delayMillis = Conditions.delayMillis(run, official);

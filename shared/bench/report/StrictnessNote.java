@@ -14,7 +14,8 @@ public final class StrictnessNote {
     static final String ADD_STRICT = "To treat warnings as failures, add --strict.";
 
     private static final String WATCH_FAILS =
-            "`watch` and a grade will fail this node, because they treat warnings as failures. To do that here, add --strict.";
+            "`watch` and a grade will fail this node, because they treat warnings as failures. To do that here, add"
+                    + " --strict.";
 
     private StrictnessNote() {}
 
@@ -33,8 +34,11 @@ public final class StrictnessNote {
     /** Under its own options, a check may warn of something that no exercise asks for. */
     static Optional<String> of(CheckResult check) {
         CheckRequest request = check.request();
-        boolean isAsInWatch = request.stage().flatMap(stage -> Stages.find(stage.id())).isPresent()
-                && (request.mode() == Mode.EXERCISE || (request.mode() == Mode.DEFAULT && request.options().isEmpty()));
+        boolean isAsInWatch =
+                request.stage().flatMap(stage -> Stages.find(stage.id())).isPresent()
+                        && (request.mode() == Mode.EXERCISE
+                                || (request.mode() == Mode.DEFAULT
+                                        && request.options().isEmpty()));
         return of(check.verdict().word(), check.anomalies(), "Maelstrom")
                 .map(note -> isAsInWatch && note.equals(ADD_STRICT) ? WATCH_FAILS : note);
     }

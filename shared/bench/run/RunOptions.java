@@ -80,13 +80,15 @@ public record RunOptions(List<Option> options) {
 
     /** Returns these options without any that has the name of one of the others. */
     public RunOptions without(RunOptions others) {
-        return new RunOptions(options.stream().filter(option -> !others.has(option.name())).toList());
+        return new RunOptions(
+                options.stream().filter(option -> !others.has(option.name())).toList());
     }
 
     /** Whether both have the same values, in whatever order and spelling. */
     public boolean isSameAs(RunOptions others) {
         return without(others).isEmpty()
-                && others.options.stream().allMatch(option -> value(option.name()).equals(Optional.of(option.value())));
+                && others.options.stream()
+                        .allMatch(option -> value(option.name()).equals(Optional.of(option.value())));
     }
 
     /** Returns these options followed by more, which may repeat a name. */

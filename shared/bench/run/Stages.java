@@ -1,6 +1,5 @@
 package bench.run;
 
-
 import bench.task.BroadcastTasks;
 import bench.task.Conditions;
 import bench.task.CounterTasks;
@@ -57,84 +56,101 @@ public final class Stages {
     /** Returns the stages in the order of the course. */
     static List<StageDefinition> declare() {
         return List.of(
-                stage("1", "Echo", IntroductoryTasks.ECHO_CONDITIONS, IntroductoryTasks.ECHO, "-w echo --node-count 1 --time-limit 10")
+                stage(
+                                "1",
+                                "Echo",
+                                IntroductoryTasks.ECHO_CONDITIONS,
+                                IntroductoryTasks.ECHO,
+                                "-w echo --node-count 1 --time-limit 10")
                         .excusedBy(Excuse.ALWAYS_REPLIES),
                 stage(
-                                "2",
-                                "Unique IDs", IntroductoryTasks.UNIQUE_IDS_CONDITIONS,
-                                IntroductoryTasks.UNIQUE_IDS,
-                                "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total"
-                                        + PARTITIONS),
+                        "2",
+                        "Unique IDs",
+                        IntroductoryTasks.UNIQUE_IDS_CONDITIONS,
+                        IntroductoryTasks.UNIQUE_IDS,
+                        "-w unique-ids --node-count 3 --time-limit 30 --rate 1000 --availability total" + PARTITIONS),
                 stage(
                                 "3a",
-                                "Broadcast: one node", BroadcastTasks.ONE_NODE_CONDITIONS,
+                                "Broadcast: one node",
+                                BroadcastTasks.ONE_NODE_CONDITIONS,
                                 BroadcastTasks.ONE_NODE,
                                 "-w broadcast --node-count 1 --time-limit 20 --rate 10")
                         .excusedBy(Excuse.SINGLE_NODE),
                 stage(
                                 "3b",
-                                "Broadcast: many nodes", BroadcastTasks.MANY_NODES_CONDITIONS,
+                                "Broadcast: many nodes",
+                                BroadcastTasks.MANY_NODES_CONDITIONS,
                                 BroadcastTasks.MANY_NODES,
                                 "-w broadcast --node-count 5 --time-limit 20 --rate 10")
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "3c",
-                                "Broadcast: partitions", BroadcastTasks.PARTITIONS_CONDITIONS,
+                                "Broadcast: partitions",
+                                BroadcastTasks.PARTITIONS_CONDITIONS,
                                 BroadcastTasks.PARTITIONS,
                                 "-w broadcast --node-count 5 --time-limit 20 --rate 10" + PARTITIONS)
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "3d",
-                                "Broadcast: fast, few messages", BroadcastTasks.LARGE_CLUSTER_CONDITIONS,
+                                "Broadcast: fast, few messages",
+                                BroadcastTasks.LARGE_CLUSTER_CONDITIONS,
                                 BroadcastTasks.FAST,
                                 broadcastWithin(new Limits(30d, 400d, 600d)))
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "3e",
-                                "Broadcast: fewer messages", BroadcastTasks.LARGE_CLUSTER_CONDITIONS,
+                                "Broadcast: fewer messages",
+                                BroadcastTasks.LARGE_CLUSTER_CONDITIONS,
                                 BroadcastTasks.FRUGAL,
                                 broadcastWithin(new Limits(20d, 1000d, 2000d)))
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "4",
-                                "Grow-only counter", CounterTasks.COUNTER_CONDITIONS,
+                                "Grow-only counter",
+                                CounterTasks.COUNTER_CONDITIONS,
                                 CounterTasks.COUNTER,
                                 "-w g-counter --node-count 3 --time-limit 20 --rate 100" + PARTITIONS)
                         .excusedBy(Excuse.COLD_CACHE),
                 stage(
                                 "5a",
-                                "Log: one node", LogTasks.ONE_NODE_CONDITIONS,
+                                "Log: one node",
+                                LogTasks.ONE_NODE_CONDITIONS,
                                 LogTasks.LOG,
                                 "-w kafka --node-count 1 --concurrency 2n --time-limit 20 --rate 1000")
                         .excusedBy(Excuse.SINGLE_NODE),
                 stage(
                                 "5b",
-                                "Log: many nodes", LogTasks.TWO_NODES_CONDITIONS,
+                                "Log: many nodes",
+                                LogTasks.TWO_NODES_CONDITIONS,
                                 LogTasks.LOG,
                                 "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
                         .excusedBy(Excuse.SINGLE_OWNER),
                 stage(
                                 "5c",
-                                "Log: few messages", LogTasks.TWO_NODES_CONDITIONS,
+                                "Log: few messages",
+                                LogTasks.TWO_NODES_CONDITIONS,
                                 LogTasks.LOG,
                                 "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "6a",
-                                "Transactions: one node", TransactionTasks.ONE_NODE_CONDITIONS,
+                                "Transactions: one node",
+                                TransactionTasks.ONE_NODE_CONDITIONS,
                                 TransactionTasks.ONE_NODE,
                                 TXN + " --node-count 1 --consistency-models read-uncommitted")
                         .excusedBy(Excuse.SINGLE_NODE),
                 stage(
                                 "6b",
-                                "Transactions: read uncommitted", TransactionTasks.TWO_NODES_CONDITIONS,
+                                "Transactions: read uncommitted",
+                                TransactionTasks.TWO_NODES_CONDITIONS,
                                 TransactionTasks.READ_UNCOMMITTED,
                                 TXN + " --node-count 2 --consistency-models read-uncommitted",
                                 TXN + " --node-count 2 --consistency-models read-uncommitted" + PARTITIONS)
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
                 stage(
                                 "6c",
-                                "Transactions: read committed", TransactionTasks.TWO_NODES_CONDITIONS,
+                                "Transactions: read committed",
+                                TransactionTasks.TWO_NODES_CONDITIONS,
                                 TransactionTasks.READ_COMMITTED,
                                 TXN + " --node-count 2 --consistency-models read-committed" + PARTITIONS)
                         .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION),
@@ -150,40 +166,63 @@ public final class Stages {
                         .refined(stage ->
                                 stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
                         .withStepRulesOf("8a", "8b", "8c"),
-                stage("8d", "Raft: snapshots", RaftTasks.SNAPSHOTS_CONDITIONS, RaftTasks.SNAPSHOTS, LIN_KV + " --disk-quota 64")
+                stage(
+                                "8d",
+                                "Raft: snapshots",
+                                RaftTasks.SNAPSHOTS_CONDITIONS,
+                                RaftTasks.SNAPSHOTS,
+                                LIN_KV + " --disk-quota 64")
                         .refined(stage ->
                                 stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
                         .withStepRulesOf("8a", "8b", "8c", "8d"),
                 stage(
                                 "8e",
-                                "Raft: membership changes", RaftTasks.SNAPSHOTS_CONDITIONS,
+                                "Raft: membership changes",
+                                RaftTasks.SNAPSHOTS_CONDITIONS,
                                 RaftTasks.MEMBERSHIP,
                                 LIN_KV.replace("lin-kv", "lin-kv-members") + " --disk-quota 64")
                         .refined(stage ->
                                 stage.alsoSurviving(Fault.POWER_LOSS).optional().stressed())
                         .withStepRulesOf("8a", "8b", "8c", "8d", "8e"),
-                stage("9a", "Shards: several Raft groups", ShardTasks.GROUPS_CONDITIONS, ShardTasks.GROUPS, "-w kv-sharded" + THREE_GROUPS)
+                stage(
+                                "9a",
+                                "Shards: several Raft groups",
+                                ShardTasks.GROUPS_CONDITIONS,
+                                ShardTasks.GROUPS,
+                                "-w kv-sharded" + THREE_GROUPS)
                         .refined(stage ->
                                 stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
                         .withStepRulesOf("8a", "8b", "8c", "8d", "9a"),
-                stage("9b", "Shards: moving a shard", ShardTasks.GROUPS_CONDITIONS, ShardTasks.MOVES, "-w kv-moving" + THREE_GROUPS)
+                stage(
+                                "9b",
+                                "Shards: moving a shard",
+                                ShardTasks.GROUPS_CONDITIONS,
+                                ShardTasks.MOVES,
+                                "-w kv-moving" + THREE_GROUPS)
                         .refined(stage ->
                                 stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
                         .withStepRulesOf("8a", "8b", "8c", "8d", "9a", "9b"),
-                stage("9c", "Shards: two-phase commit", ShardTasks.GROUPS_CONDITIONS, ShardTasks.TRANSACTIONS, "-w txn-sharded" + THREE_GROUPS)
+                stage(
+                                "9c",
+                                "Shards: two-phase commit",
+                                ShardTasks.GROUPS_CONDITIONS,
+                                ShardTasks.TRANSACTIONS,
+                                "-w txn-sharded" + THREE_GROUPS)
                         .refined(stage ->
                                 stage.alsoSurviving(Fault.POWER_LOSS).optional().stressedBy(new ShardRuns()))
                         .withStepRulesOf("8a", "8b", "8c", "8d", "9a", "9b", "9c"));
     }
 
-    private static StageDefinition stage(String id, String title, Conditions conditions, List<Rule> rules, String... commands) {
+    private static StageDefinition stage(
+            String id, String title, Conditions conditions, List<Rule> rules, String... commands) {
         List<Stage.Official> runs = Stream.of(commands)
                 .map(command -> new Stage.Official(command, Limits.NONE))
                 .toList();
         return stage(id, title, conditions, rules, runs);
     }
 
-    private static StageDefinition stage(String id, String title, Conditions conditions, List<Rule> rules, List<Stage.Official> runs) {
+    private static StageDefinition stage(
+            String id, String title, Conditions conditions, List<Rule> rules, List<Stage.Official> runs) {
         return StageDefinition.of(new Stage(id, title, runs), conditions, rules);
     }
 

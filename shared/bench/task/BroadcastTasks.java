@@ -12,13 +12,19 @@ import java.util.List;
 
 /** The conditions and rules of stages 3a to 3e. */
 public final class BroadcastTasks {
-    public static final Conditions ONE_NODE_CONDITIONS = Conditions.calm(64, Overlap.WARNS, Duration.ofMinutes(2), Ending.FINAL_READS);
+    public static final Conditions ONE_NODE_CONDITIONS =
+            Conditions.calm(64, Overlap.WARNS, Duration.ofMinutes(2), Ending.FINAL_READS);
 
-    public static final Conditions MANY_NODES_CONDITIONS = Conditions.calm(26, Overlap.WARNS, Duration.ofMinutes(3), Ending.FINAL_READS).withDelays();
+    public static final Conditions MANY_NODES_CONDITIONS = Conditions.calm(
+                    26, Overlap.WARNS, Duration.ofMinutes(3), Ending.FINAL_READS)
+            .withDelays();
 
     public static final Conditions PARTITIONS_CONDITIONS = MANY_NODES_CONDITIONS.withPartitions();
 
-    public static final Conditions LARGE_CLUSTER_CONDITIONS = Conditions.calm(16, Overlap.WARNS, Duration.ofSeconds(90), Ending.FINAL_READS).withDelays().withPartitions();
+    public static final Conditions LARGE_CLUSTER_CONDITIONS = Conditions.calm(
+                    16, Overlap.WARNS, Duration.ofSeconds(90), Ending.FINAL_READS)
+            .withDelays()
+            .withPartitions();
 
     static final Rule FINAL_READS = warns("Every node still serves reads at the end of the run.", "never-read");
 

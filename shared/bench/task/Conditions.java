@@ -169,7 +169,7 @@ public record Conditions(
     private String end() {
         return switch (ending) {
             case NOTHING -> "";
-            case RECOVERY -> "The faults end before any final reads, but a latency of up to 20 ms on average stays.";
+            case RECOVERY -> "Without faults, and so during any final reads, a message takes up to 20 ms on average.";
             case FINAL_READS ->
                 "After the last request, " + (faults.contains(Fault.PARTITION) ? "the network heals and " : "")
                         + "ten quiet seconds pass. Then all clients make their final reads at once"

@@ -11,7 +11,10 @@ import java.util.List;
 
 /** The conditions and rules of stage 4. */
 public final class CounterTasks {
-    public static final Conditions COUNTER_CONDITIONS = Conditions.calm(16, Overlap.WARNS, Duration.ofMinutes(7), Ending.FINAL_READS).withDelays().withPartitions();
+    public static final Conditions COUNTER_CONDITIONS = Conditions.calm(
+                    16, Overlap.WARNS, Duration.ofMinutes(7), Ending.FINAL_READS)
+            .withDelays()
+            .withPartitions();
 
     public static final List<Rule> COUNTER = List.of(
             fails(

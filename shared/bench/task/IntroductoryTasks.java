@@ -11,9 +11,12 @@ import java.util.List;
 
 /** The conditions and rules of stages 1 and 2. */
 public final class IntroductoryTasks {
-    public static final Conditions ECHO_CONDITIONS = Conditions.calm(64, Overlap.WARNS, Duration.ofMinutes(10), Ending.NOTHING);
+    public static final Conditions ECHO_CONDITIONS =
+            Conditions.calm(64, Overlap.WARNS, Duration.ofMinutes(10), Ending.NOTHING);
 
-    public static final Conditions UNIQUE_IDS_CONDITIONS = Conditions.calm(85, Overlap.FAILS, Duration.ofSeconds(165), Ending.NOTHING).withPartitions();
+    public static final Conditions UNIQUE_IDS_CONDITIONS = Conditions.calm(
+                    85, Overlap.FAILS, Duration.ofSeconds(165), Ending.NOTHING)
+            .withPartitions();
 
     public static final List<Rule> ECHO = List.of(
             fails("Every request must get a reply. A client waits five seconds for it.", "unanswered"),

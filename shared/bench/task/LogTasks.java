@@ -12,9 +12,13 @@ import java.util.List;
 
 /** The conditions and rules of stages 5a to 5c. */
 public final class LogTasks {
-    public static final Conditions ONE_NODE_CONDITIONS = Conditions.calm(32, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays();
+    public static final Conditions ONE_NODE_CONDITIONS = Conditions.calm(
+                    32, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS)
+            .withDelays();
 
-    public static final Conditions TWO_NODES_CONDITIONS = Conditions.calm(16, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays();
+    public static final Conditions TWO_NODES_CONDITIONS = Conditions.calm(
+                    16, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS)
+            .withDelays();
 
     public static final List<Rule> LOG = List.of(
             fails(
@@ -41,7 +45,8 @@ public final class LogTasks {
             fails("No acknowledged message is lost: the final polls find them all.", "lost-write", "unseen"),
             warns("The final polls of every client reach the end of every log.", "diverged"),
             warns(
-                    "A poll may return `[]` for a key. But in a run of the official size, some poll must then return a message for that key, because Maelstrom cannot check the run otherwise.",
+                    "A poll may return `[]` for a key. But in a run of the official size, some poll must then return a"
+                            + " message for that key, because Maelstrom cannot check the run otherwise.",
                     "only-empty-polls"),
             warns(
                     "A node keeps the highest commit of each key. So a client never lists a lower committed offset"

@@ -16,7 +16,8 @@ public final class RaftTasks {
 
     public static final Conditions PERSISTENCE_CONDITIONS = LOG_CONDITIONS.withCrashes();
 
-    public static final Conditions SNAPSHOTS_CONDITIONS = Conditions.stress(4, Duration.ofMinutes(38)).withCrashes();
+    public static final Conditions SNAPSHOTS_CONDITIONS =
+            Conditions.stress(4, Duration.ofMinutes(38)).withCrashes();
 
     static final Rule NO_SERVICES = fails("The nodes do not use Maelstrom's key-value stores.", "forbidden service");
 

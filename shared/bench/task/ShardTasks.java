@@ -10,7 +10,8 @@ import java.util.List;
 
 /** The conditions and rules of stages 9a to 9c. */
 public final class ShardTasks {
-    public static final Conditions GROUPS_CONDITIONS = Conditions.stress(4, Duration.ofMinutes(9)).withCrashes();
+    public static final Conditions GROUPS_CONDITIONS =
+            Conditions.stress(4, Duration.ofMinutes(9)).withCrashes();
 
     private static final Rule NO_FALSE_MOVE = fails(
             "The reply to `move_shard` is true. In particular, a move to a group without a majority is not confirmed.",

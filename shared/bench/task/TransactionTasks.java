@@ -12,9 +12,14 @@ import java.util.List;
 
 /** The conditions and rules of stages 6a to 6c. */
 public final class TransactionTasks {
-    public static final Conditions ONE_NODE_CONDITIONS = Conditions.calm(64, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays();
+    public static final Conditions ONE_NODE_CONDITIONS = Conditions.calm(
+                    64, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS)
+            .withDelays();
 
-    public static final Conditions TWO_NODES_CONDITIONS = Conditions.calm(32, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS).withDelays().withPartitions();
+    public static final Conditions TWO_NODES_CONDITIONS = Conditions.calm(
+                    32, Overlap.FAILS, Duration.ofMinutes(10), Ending.FINAL_READS)
+            .withDelays()
+            .withPartitions();
 
     public static final List<Rule> ONE_NODE = List.of(
             fails(

@@ -103,8 +103,7 @@ final class LearnerGrader {
         }
         // With a relative path, no message depends on where the copy is.
         var relative = new NodeSource(WorkingCopy.fileOf(exercise), source.text());
-        Submission submission =
-                Submission.of(exercise, relative).graded().fromSeed(firstSeed);
+        Submission submission = Submission.of(exercise, relative).graded().fromSeed(firstSeed);
         WarmJudge.Result result = worker.judge().apply(submission, explains);
         boolean missesLimit = result.judgement() instanceof Judgement.Failed failed
                 && failed.anomaly().equals(Obstacles.MISSED_LIMIT);

@@ -149,7 +149,9 @@ public final class ExerciseCheck {
         List<Trial> trials = single.batches().stream()
                 .map(batch -> batch.series().trial(seed).strict())
                 .toList();
-        return run(Plan.of(CheckRequest.exactly(single.request().subject(), trials, SeedChoice.only(seed))), Monitor.silent());
+        return run(
+                Plan.of(CheckRequest.exactly(single.request().subject(), trials, SeedChoice.only(seed))),
+                Monitor.silent());
     }
 
     Judgement run(Plan plan) {
@@ -203,7 +205,10 @@ public final class ExerciseCheck {
         Found found = result.get().explanation().get();
         List<String> log = TimedLog.of(EventGraph.of(found.outcome().history(), found.trace()));
         boolean isSimulated = result.get().request().subject().simulator().isPresent();
-        return new JudgeEvent.Explained(ExplanationText.unwrapped(found.explanation(), RunOrigin.afterSeed(result.get())), Optional.of(log), isSimulated);
+        return new JudgeEvent.Explained(
+                ExplanationText.unwrapped(found.explanation(), RunOrigin.afterSeed(result.get())),
+                Optional.of(log),
+                isSimulated);
     }
 
     private static JudgeEvent.Explained unexplained(String reason) {

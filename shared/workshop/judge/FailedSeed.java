@@ -3,7 +3,6 @@ package workshop.judge;
 import bench.plan.Phase;
 import bench.plan.RunKind;
 
-
 /**
  * Identifies a failed run of an exercise, so that another JVM can make it again with newer code.
  *

@@ -114,8 +114,7 @@ public final class JudgeWorker {
     private void workUntilCancelled(ExerciseCheck judge, WorkerProtocol.Judge request) {
         try {
             if (latest.isEmpty()) {
-                Judgement judgement = judge.judge(
-                        request.submission(), request.lastFailure());
+                Judgement judgement = judge.judge(request.submission(), request.lastFailure());
                 report(new JudgeEvent.Judged(judgement));
                 if (request.explains() && judgement instanceof Judgement.Failed) {
                     report(judge.explain());

@@ -34,7 +34,8 @@ final class Judgements {
         List<Judgement.Problem> problems = run.outcome().anomalies().stream()
                 .map(anomaly -> new Judgement.Problem(anomaly.type(), anomaly.count(), Excerpt.shown(anomaly.text())))
                 .toList();
-        String description = RunOrigin.line(result).orElseGet(() -> RunDescription.of(run.trial()) + ", seed " + run.seed());
+        String description =
+                RunOrigin.line(result).orElseGet(() -> RunDescription.of(run.trial()) + ", seed " + run.seed());
         boolean hasFlawedSource = run.outcome().anomalies().stream().anyMatch(Simulation::isOfTheSource);
         var seed = new FailedSeed(run.phase(), run.kind(), run.seed(), hasFlawedSource);
         return new Judgement.Failed(seed, description, problems, result.replay(run), log(run.outcome()));

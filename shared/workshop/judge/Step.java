@@ -2,7 +2,6 @@ package workshop.judge;
 
 import bench.plan.Phase;
 
-
 /** The steps of judging, from the cheapest to the most thorough. */
 public enum Step {
     COMPILE("compile"),

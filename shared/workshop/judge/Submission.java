@@ -16,7 +16,13 @@ import workshop.exercise.Exercise;
  * @param firstSeed where the seeds of the official and stress runs begin
  */
 public record Submission(
-        String stage, List<String> options, List<Limit> limits, String file, String text, boolean isGraded, long firstSeed) {
+        String stage,
+        List<String> options,
+        List<Limit> limits,
+        String file,
+        String text,
+        boolean isGraded,
+        long firstSeed) {
     public Submission(String stage, List<String> options, String file, String text) {
         this(stage, options, List.of(), file, text, false, 1);
     }

@@ -117,7 +117,8 @@ class BusyMachineTest {
         var outcome = new Outcome(1, new History<>(List.of()), opinion, stats, List.of());
         Optional<Load> load = Optional.of(new Load(3, Duration.ZERO, false));
 
-        Run judged = BusyMachine.judge(new Run(Phase.OFFICIAL_RUNS, RunKind.OFFICIAL, true, trial, RunOptions.NONE, outcome, load));
+        Run judged = BusyMachine.judge(
+                new Run(Phase.OFFICIAL_RUNS, RunKind.OFFICIAL, true, trial, RunOptions.NONE, outcome, load));
 
         assertEquals(found, judged.outcome().anomalies());
     }

@@ -66,16 +66,22 @@ class ConditionsTest {
         StageDefinition definition = Stages.find(stage).orElseThrow();
         Conditions conditions = definition.conditions();
         Options official = definition.lastOfficialRun().options();
-        List<Options> runs = runs(plan(stage, true)).stream().map(Trial::options).toList();
+        List<Options> runs =
+                runs(plan(stage, true)).stream().map(Trial::options).toList();
 
         assertEquals(conditions.clientsPerNode(), max(runs, run -> (double) run.concurrency() / run.nodeCount()));
-        assertTrue(max(runs, run -> run.timeLimit().toSeconds()) >= NEARLY * conditions.longestLoad().toSeconds());
+        assertTrue(max(runs, run -> run.timeLimit().toSeconds())
+                >= NEARLY * conditions.longestLoad().toSeconds());
         if (definition.stage().isStressed()) {
             assertEquals(definition.stage().chapter(), conditions.faults());
             return;
         }
         assertEquals(conditions.longestDelay().toMillis(), max(runs, run -> Conditions.delayMillis(run, official)));
-        assertTrue(max(runs, run -> run.partition() ? Conditions.longestPartitionOf(run).toSeconds() : 0)
+        assertTrue(max(
+                        runs,
+                        run -> run.partition()
+                                ? Conditions.longestPartitionOf(run).toSeconds()
+                                : 0)
                 >= NEARLY * conditions.longestPartition().toSeconds());
     }
 
@@ -109,7 +115,11 @@ class ConditionsTest {
 
         for (String options : beyond) {
             Trial run = counter.stage().runs().getFirst().with(List.of(options.split(" ")));
-            assertEquals(false, counter.conditions().allow(run.options(), counter.lastOfficialRun().options()), options);
+            assertEquals(
+                    false,
+                    counter.conditions()
+                            .allow(run.options(), counter.lastOfficialRun().options()),
+                    options);
         }
     }
 
@@ -117,18 +127,23 @@ class ConditionsTest {
     @Test
     void theLongPartitionsOfASilentNodeStayWithinTheBound() throws SourceProblem {
         Target solution = Target.named("challenges/4.java");
-        String silent = NodeSource.read(solution.file()).text().replace("return new AddOk();", "sleep(Duration.ofDays(1)); return new AddOk();");
+        String silent = NodeSource.read(solution.file())
+                .text()
+                .replace("return new AddOk();", "sleep(Duration.ofDays(1)); return new AddOk();");
         Subject subject = Subject.simulated(solution, new NodeSource(solution.file(), silent));
 
         List<Long> seconds = Plan.of(CheckRequest.of(subject, List.of())).batches().stream()
                 .filter(batch -> batch.series().row().kind() == RunKind.LONG_PARTITION)
-                .flatMap(batch -> batch.seeds().stream().flatMap(seed -> subject.runner().run(batch.series().trial(seed), seed, false).stream()))
+                .flatMap(batch -> batch.seeds().stream()
+                        .flatMap(seed -> subject.runner().run(batch.series().trial(seed), seed, false).stream()))
                 .flatMap(outcome -> outcome.faults().entries().stream())
                 .filter(entry -> entry.fault() == Fault.PARTITION)
                 .map(FaultSchedule.Interval.class::cast)
                 .map(partition -> partition.end().minus(partition.start()).toSeconds())
                 .toList();
 
-        assertTrue(!seconds.isEmpty() && seconds.stream().allMatch(length -> length >= 75 && length < 90), seconds::toString);
+        assertTrue(
+                !seconds.isEmpty() && seconds.stream().allMatch(length -> length >= 75 && length < 90),
+                seconds::toString);
     }
 }

@@ -146,7 +146,8 @@ class ContendedRunsTest {
     /** Set 0 has the seeds of a check. */
     private static Optional<Run> firstFailure(CheckRequest request, int set) {
         List<Plan.Batch> contended = Plan.of(request).batches().stream()
-                .filter(batch -> batch.series().row().kind() != RunKind.SMALL && !batch.series().isMain())
+                .filter(batch -> batch.series().row().kind() != RunKind.SMALL
+                        && !batch.series().isMain())
                 .filter(batch -> batch.series().proof() == Proof.SAFETY)
                 .map(batch -> batch.shiftedBy((long) set * batch.seeds().size()))
                 .toList();

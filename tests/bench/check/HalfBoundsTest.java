@@ -69,7 +69,10 @@ class HalfBoundsTest {
                 return Math.round(share * task.conditions().longestPartition().toMillis()) + PARTITION_MARGIN_MILLIS;
             }
             double latency = task.lastOfficialRun().options().latencyMillis();
-            return Math.round(2 * (latency + share * task.conditions().longestDelay().toMillis())) + MARGIN_MILLIS;
+            return Math.round(2
+                            * (latency
+                                    + share * task.conditions().longestDelay().toMillis()))
+                    + MARGIN_MILLIS;
         }
 
         @Override
@@ -81,16 +84,36 @@ class HalfBoundsTest {
     static List<Bounded> nodes() throws SourceProblem {
         var nodes = new ArrayList<Bounded>();
         EditedSolution star = EditedSolution.ofFile(STAR);
-        add(nodes, "3b 3c 3d 3e", "suspects a neighbour", RunKind.SLOW, star.replacing("Duration.ofMillis(1000)", CONSTANT));
-        add(nodes, "3c 3d 3e", "gives a batch up", RunKind.LONG_PARTITION, star.replacing("Duration.ofDays(1)", CONSTANT));
+        add(
+                nodes,
+                "3b 3c 3d 3e",
+                "suspects a neighbour",
+                RunKind.SLOW,
+                star.replacing("Duration.ofMillis(1000)", CONSTANT));
+        add(
+                nodes,
+                "3c 3d 3e",
+                "gives a batch up",
+                RunKind.LONG_PARTITION,
+                star.replacing("Duration.ofDays(1)", CONSTANT));
         add(nodes, "4", "retries its store", RunKind.SLOW, counterInStore());
         add(nodes, "4", "asks its peers", RunKind.SLOW, counterThatAsks());
         add(nodes, "4", "gives its total up", RunKind.LONG_PARTITION, counterThatResends());
         add(nodes, "5a 5b 5c", "waits for its store", RunKind.SLOW, logInStore());
-        add(nodes, "5b 5c", "waits for the owner", RunKind.SLOW, EditedSolution.ofFile("challenges/5b.java").replacing("Duration.ofSeconds(3)", CONSTANT));
+        add(
+                nodes,
+                "5b 5c",
+                "waits for the owner",
+                RunKind.SLOW,
+                EditedSolution.ofFile("challenges/5b.java").replacing("Duration.ofSeconds(3)", CONSTANT));
         add(nodes, "6a", "saves each transaction", RunKind.SLOW, savedTransactions());
         add(nodes, "6b 6c", "sends one batch at a time", RunKind.SLOW, oneBatchAtATime());
-        add(nodes, "6b 6c", "gives a batch up", RunKind.LONG_PARTITION, replicas().replacing(RETRY_BATCH, resending("rpc(peer, batch)")));
+        add(
+                nodes,
+                "6b 6c",
+                "gives a batch up",
+                RunKind.LONG_PARTITION,
+                replicas().replacing(RETRY_BATCH, resending("rpc(peer, batch)")));
         return Matrix.named(nodes, "4 asks", "4 gives");
     }
 
@@ -127,7 +150,9 @@ class HalfBoundsTest {
     /** Any later add repairs what it has given up, so only a long partition with few adds catches it. */
     private static EditedSolution counterThatResends() throws SourceProblem {
         return EditedSolution.ofFile("challenges/variants/4-own-sum-once.java")
-                .replacing("record Sum(long sum) implements Notice {}", "record Sum(long sum) implements node.Request<SumOk> {} record SumOk() {}")
+                .replacing(
+                        "record Sum(long sum) implements Notice {}",
+                        "record Sum(long sum) implements node.Request<SumOk> {} record SumOk() {}")
                 .replacing("m.sum(), Math::max);", "m.sum(), Math::max); return new SumOk();")
                 .replacing("send(peer, new Sum(sums.get(id())));", resending("rpc(peer, new Sum(sums.get(id())))"));
     }
@@ -152,7 +177,10 @@ class HalfBoundsTest {
         return replicas()
                 .replacing("private long clock;", "private long clock; private boolean isSending;")
                 .replacing("outbox.isEmpty()", "outbox.isEmpty() || isSending")
-                .replacing(RETRY_BATCH, "isSending = true; go(() -> { retry(() -> rpc(peer, batch, " + CONSTANT + ")); isSending = false; });");
+                .replacing(
+                        RETRY_BATCH,
+                        "isSending = true; go(() -> { retry(() -> rpc(peer, batch, " + CONSTANT
+                                + ")); isSending = false; });");
     }
 
     private static String resending(String call) {
@@ -197,9 +225,12 @@ class HalfBoundsTest {
     }
 
     private Plan plan(Bounded node, double share) throws IOException, SourceProblem {
-        Path file = node.node().replacing("BOUND", Long.toString(node.millis(share))).writeTo(folder);
+        Path file = node.node()
+                .replacing("BOUND", Long.toString(node.millis(share)))
+                .writeTo(folder);
         var target = new Target("Mine.java", file, Stage.find(node.stage()));
-        return Plan.of(CheckRequest.of(Subject.simulated(target, NodeSource.read(file)), List.of()).strict());
+        return Plan.of(CheckRequest.of(Subject.simulated(target, NodeSource.read(file)), List.of())
+                .strict());
     }
 
     private static Verdict verdict(Plan plan, RunKind kind, int block) {

@@ -10,6 +10,7 @@ import bench.plan.RunKind;
 import bench.plan.RunKinds;
 import bench.plan.SeedChoice;
 import bench.run.Arguments;
+import bench.run.Proof;
 import bench.run.Stage;
 import bench.run.StressStyle;
 import bench.run.Strictness;
@@ -64,6 +65,19 @@ class PlanTest {
         assertEquals(21, runsWithLatency);
     }
 
+    /** Otherwise it is luck whether two requests reach one process within a millisecond. */
+    @Test
+    void aProgramOfStage2GetsABurstThatCanFailIt() {
+        Plan.Batch burst = plan("2", false, Mode.DEFAULT)
+                .only(Phase.SMALL_RUNS, 201, false)
+                .batches()
+                .getFirst();
+        Options run = burst.series().trial(201).options();
+
+        assertEquals(Proof.SAFETY, burst.series().proof());
+        assertTrue(run.concurrency() > run.nodeCount() && run.rate() > 1000 * run.nodeCount(), run::toString);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "3c, true, DEFAULT, 84, 20, 0",
@@ -99,7 +113,8 @@ class PlanTest {
     void aLargeRunGetsManySeedsOnlyUnderOptionsThatNoOtherRunVaries() {
         assertEquals(20, Plan.of(request("5b", true, "--rate", "900")).runs(Phase.OFFICIAL_RUNS));
         assertEquals(20, Plan.of(request("5b", true, "--faults", "loss")).runs(Phase.OFFICIAL_RUNS));
-        assertEquals(7, Plan.of(request("5b", true).with(new SeedChoice.First(7))).runs(Phase.OFFICIAL_RUNS));
+        assertEquals(
+                7, Plan.of(request("5b", true).with(new SeedChoice.First(7))).runs(Phase.OFFICIAL_RUNS));
     }
 
     /** One seed names a single run, as {@code --seed} does, so the counts begin at two. */
@@ -116,7 +131,11 @@ class PlanTest {
         CheckRequest plain = request(stage, isSimulated);
         CheckRequest faulty = request(stage, isSimulated, fault.split(" "));
 
-        assertKeepsRuns(plain.with(few), plain.with(more), faulty.with(few), plain.with(few).within(limits));
+        assertKeepsRuns(
+                plain.with(few),
+                plain.with(more),
+                faulty.with(few),
+                plain.with(few).within(limits));
         assertKeepsRuns(faulty.with(few), faulty.with(more), faulty.with(few).within(limits));
     }
 
@@ -163,7 +182,8 @@ class PlanTest {
 
     @Test
     void aFaultDoesNotMakeTheUsualNumberOfSeedsTooFew() {
-        assertKeepsRuns(request("2", true), request("2", true, "--faults", "pause").with(new SeedChoice.First(3)));
+        assertKeepsRuns(
+                request("2", true), request("2", true, "--faults", "pause").with(new SeedChoice.First(3)));
     }
 
     @ParameterizedTest
@@ -174,11 +194,14 @@ class PlanTest {
             long seed = batch.seeds().getLast();
             List<String> words = batch.series().options(seed).words();
             if (!batch.series().row().kind().canPass()) {
-                CheckRequest replay = request(stage, true, Arguments.normalised(words).toArray(String[]::new));
+                CheckRequest replay =
+                        request(stage, true, Arguments.normalised(words).toArray(String[]::new));
 
-                Plan.Batch only = Plan.of(replay.with(SeedChoice.only(seed))).batches().getFirst();
+                Plan.Batch only =
+                        Plan.of(replay.with(SeedChoice.only(seed))).batches().getFirst();
 
-                assertEquals(batch.series().row().firstSeed(), only.series().row().firstSeed(), words::toString);
+                assertEquals(
+                        batch.series().row().firstSeed(), only.series().row().firstSeed(), words::toString);
                 assertEquals(batch.series().row().kind(), only.series().row().kind(), words::toString);
             }
         }
@@ -212,7 +235,7 @@ class PlanTest {
     @MethodSource("stages")
     void noTwoRowsOfAStageShareASeed(String stage) {
         List<Long> seeds = RunKinds.of(Stage.find(stage).orElseThrow()).stream()
-.filter(row -> row.kind() != RunKind.OFFICIAL && row.kind() != RunKind.STRESS)
+                .filter(row -> row.kind() != RunKind.OFFICIAL && row.kind() != RunKind.STRESS)
                 .flatMap(kind -> Stream.concat(kind.seeds(true).stream(), kind.seeds(false).stream())
                         .distinct())
                 .toList();

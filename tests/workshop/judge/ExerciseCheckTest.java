@@ -159,9 +159,7 @@ class ExerciseCheckTest {
         new ExerciseCheck(events::add).judge(EchoNodes.submission(silent), Optional.of(failing));
 
         events.removeIf(JudgeEvent.Progressed.class::isInstance);
-        assertEquals(
-                List.of(),
-                events);
+        assertEquals(List.of(), events);
     }
 
     @Test
