@@ -83,7 +83,8 @@ class CounterCheckerTest {
         maybeAdded(-5);
         read(6, true);
         assertOnly("wrong final read", Severity.FAILS, check());
-        assertTrue(check().anomalies().getFirst().text().endsWith("the adds sum to 5, 7, 10, 12"));
+        String text = check().anomalies().getFirst().text();
+        assertTrue(text.endsWith("the adds sum to 5 or 7 or 10 or 12, as some may or may not have taken effect"), text);
     }
 
     @Test
@@ -196,7 +197,7 @@ class CounterCheckerTest {
         read(6, true);
         assertFailsOnlyHere("impossible read");
         assertEquals(
-                "process 1 at 0.005 s read 4; the adds invoked by then can only sum to 0, 3, 6",
+                "process 1 at 0.005 s read 4; the adds invoked by then can only sum to 0 or 3 or 6",
                 check().anomalies().getFirst().text());
     }
 

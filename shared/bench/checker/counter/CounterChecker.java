@@ -97,7 +97,9 @@ public final class CounterChecker implements Checker<CounterAction> {
     }
 
     private static String tell(Op<CounterAction> read, Sums acceptable) {
-        return "the final read by " + Tally.at(read) + " returned " + value(read) + "; the adds sum to " + acceptable;
+        boolean isCertain = acceptable.least().equals(acceptable.most());
+        return "the final read by " + Tally.at(read) + " returned " + value(read) + "; the adds sum to " + acceptable
+                + (isCertain ? "" : ", as some may or may not have taken effect");
     }
 
     private static String undecided(Op<CounterAction> read) {

@@ -91,6 +91,6 @@ record Sums(List<Range> ranges, boolean isExact) {
     @Override
     public String toString() {
         if (ranges.size() > FEW) return least() + " to " + most() + ", with " + (ranges.size() - 1) + " gaps";
-        return ranges.stream().map(Range::toString).collect(Collectors.joining(", "));
+        return ranges.stream().map(Range::toString).collect(Collectors.joining(" or "));
     }
 }
