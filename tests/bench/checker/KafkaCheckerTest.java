@@ -97,7 +97,19 @@ final class KafkaCheckerTest extends KafkaHistory {
         polls(1, 0, 1, 3, 4);
         polls(2, 0, 1, 1, 2, 2, 3, 3, 4);
         assertFails("int-poll-skip");
-        assertFirst("process 1 at 0.009 s polled key k and received 4 directly after 1: 2 messages were skipped");
+        assertFirst("process 1 at 0.009 s polled key k and received 4 directly after 1: 2 messages were skipped,"
+                + " at offsets 1 to 2");
+    }
+
+    @Test
+    void namesASkippedMessageByItsOffsetInALogWithGaps() {
+        sends(0, 1, 10);
+        sends(0, 2, 25);
+        sends(0, 3, 40);
+        polls(1, 10, 1, 40, 3);
+        polls(2, 10, 1, 25, 2, 40, 3);
+        assertFirst("process 1 at 0.007 s polled key k and received 3 directly after 1: 1 message was skipped,"
+                + " at offset 25");
     }
 
     @Test
@@ -117,7 +129,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         assertFails("poll-skip");
         assertFirst(
                 "process 1 at 0.007 s polled key k up to message 1; its next poll at 0.009 s started with message 3: 1"
-                        + " message was skipped");
+                        + " message was skipped, at offset 1");
     }
 
     @Test
@@ -140,7 +152,7 @@ final class KafkaCheckerTest extends KafkaHistory {
         assertFailsOnlyHere("poll-skip");
         assertFirst(
                 "process 1 at 0.009 s polled key k up to message 1, then received nothing; its poll at 0.015 s started"
-                        + " with message 3: 1 message was skipped");
+                        + " with message 3: 1 message was skipped, at offset 1");
     }
 
     @Test

@@ -102,7 +102,8 @@ final class OrderErrors {
                                 + (last.foundNothingSince
                                         ? ", then received nothing; its poll at "
                                         : "; its next poll at ")
-                                + seconds(op) + " started with message " + json(next.message()) + ": " + because(step));
+                                + seconds(op) + " started with message " + json(next.message()) + ": "
+                                + because(log, last.place, step));
     }
 
     private void followInside(Log log, String key, Entry entry, Entry next, Op<KafkaAction> op) {
@@ -112,7 +113,8 @@ final class OrderErrors {
                 .add(
                         Evidence.of(op).ofKey(key).ofValue(next.message()),
                         () -> at(op) + " polled key " + key + " and received " + json(next.message())
-                                + " directly after " + json(entry.message()) + ": " + because(step));
+                                + " directly after " + json(entry.message()) + ": "
+                                + because(log, log.place(entry.offset()), step));
     }
 
     private void send(Op<KafkaAction> op, Sent sent) {
@@ -126,11 +128,17 @@ final class OrderErrors {
             nonmonotonicSend.add(
                     Evidence.of(last.op, op).ofKey(sent.key()).ofValue(sent.message()),
                     () -> at(last.op) + " sent " + json(last.message) + " to key " + sent.key() + " and then, at "
-                            + seconds(op) + ", " + json(sent.message()) + ": " + because(step));
+                            + seconds(op) + ", " + json(sent.message()) + ": " + because(log, last.place, step));
     }
 
-    private static String because(int step) {
-        if (step > 1) return step == 2 ? "1 message was skipped" : step - 1 + " messages were skipped";
+    private static String because(Log log, int from, int step) {
+        if (step == 2) {
+            return "1 message was skipped, at offset " + log.offset(from + 1);
+        }
+        if (step > 2) {
+            return step - 1 + " messages were skipped, at offsets " + log.offset(from + 1) + " to "
+                    + log.offset(from + step - 1);
+        }
         return step == 0 ? "the offset repeats" : "the offset goes backwards";
     }
 }
