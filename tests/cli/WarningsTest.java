@@ -24,6 +24,13 @@ final class WarningsTest {
     }
 
     @Test
+    void haveACommandThatReplaysThem() {
+        Check check = Check.line("check challenges/variants/6c-nothing-shared.java --time-limit 1 --seed 1 --official");
+        assertContains(check.out(), "warning: nothing-shared");
+        assertContains(Check.line(check.replay()).out(), "warning: nothing-shared");
+    }
+
+    @Test
     void areToldBesideASearch() {
         var check = Check.line("check challenges/variants/6c-nothing-shared.java --time-limit 1 --search --time 0.1");
         assertContains(check.out(), "warning: nothing-shared");

@@ -126,7 +126,7 @@ public final class Table {
                     .anyMatch(other -> !AnomalyTrait.FOUND_IN_SOURCE.appliesTo(other.type()));
             if (!isToldBelow && hasRun)
                 check.runs()
-                        .filter(run -> run.seed() == anomaly.seed() && (anomaly.fails() || run.isOwnRunWithWarning()))
+                        .filter(run -> run.seed() == anomaly.seed())
                         .filter(run -> run.failed() == anomaly.fails())
                         .filter(run -> run.outcome().anomalies().stream()
                                 .map(Anomaly::type)
