@@ -238,7 +238,11 @@ public final class ExplanationText {
         }
         var shrunk = explanation.shrunk();
         if (shrunk == null) {
-            return isAboutStall(explanation) ? "the cluster is stuck" : "from the messages of the whole run";
+            // Other requests may succeed meanwhile, so neither a loop nor a silence shows that the cluster is stuck.
+            if (Cause.LOOP.label().equals(explanation.cause())) {
+                return "the same steps repeat";
+            }
+            return isAboutStall(explanation) ? "a node falls silent" : "from the messages of the whole run";
         }
         return summary(shrunk, shrunk.operations());
     }

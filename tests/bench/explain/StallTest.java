@@ -66,6 +66,14 @@ class StallTest {
     }
 
     @Test
+    void oneRequestThatLoopsDoesNotMakeTheClusterStuck() throws IOException {
+        String handler = "if (flushes++ == 0) while (!store.cas(\"k\", 7L, 8L)) sleep(Duration.ofMillis(100));";
+        echo(handler, "", "--node-count 1 --concurrency 2")
+                .failsWith("seed 1 (the same steps repeat)", "n0 and lin-kv repeat this")
+                .omits("stuck");
+    }
+
+    @Test
     void aFloodOfRetries() throws IOException {
         Check check = echo("while (!store.cas(\"k\", 7L, 8L)) {}", "", "--node-count 1 --concurrency 30 --rate 300");
         check.failsWith("floods the network");
