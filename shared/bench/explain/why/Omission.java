@@ -135,6 +135,9 @@ record Omission(Step step, Optional<Fork.Use> skipped) {
         if (isRefusedStore(step, taint)) {
             return call + " did not store " + value + ": " + StepWords.target(step) + " kept " + StepWords.value(step);
         }
-        return call + " left out " + value + ", which was in " + StepWords.value(collection(step), step);
+        // Content that is cut short may end before the value, and so suggest the wrong place for it.
+        String content = StepWords.value(collection(step), step);
+        return call + " left out " + value + ", which was in "
+                + (content.contains("…") ? StepWords.code(collection(step)) : content);
     }
 }
