@@ -53,10 +53,18 @@ public final class StepText {
                     if (isWrapper) {
                         return evaluated(operand);
                     }
+                    if (isInfix(step) && isInfix(operand)) {
+                        return "(" + evaluated(operand) + ")";
+                    }
                     boolean isTime = operand.value instanceof Duration || operand.value instanceof Temporal;
                     return operand.object == null && !isTime ? value(operand) : expression(operand);
                 })
                 .replaceAll("\\bthis\\.", "");
+    }
+
+    /** Whether a step computes a value with several operators, as in {@code time << 13 | node}. */
+    public static boolean isFormula(Step step) {
+        return isInfix(step) && step.operands.stream().anyMatch(StepText::isInfix);
     }
 
     private static String fill(Step step, Function<Step, String> operandText) {

@@ -221,7 +221,8 @@ final class Derivation {
     }
 
     private static String on(Step origin, Step use) {
-        return origin.node().equals(use.node()) || origin.node().isEmpty() ? "" : " on " + origin.node();
+        boolean isClear = origin.node().equals(use.node()) && !StepText.isFormula(origin);
+        return isClear || origin.node().isEmpty() ? "" : " on " + origin.node();
     }
 
     private String via(List<Step> stops, Step use) {
@@ -260,6 +261,7 @@ final class Derivation {
                 || isNewHere
                         && (origin.touchesState()
                                 || origin.is(Kind.CONSTANT)
+                                || StepText.isFormula(origin)
                                 || step.copies().stream().anyMatch(Derivation::isChoice))) {
             sentences++;
             facts.detail(subject(step) + predicate);
