@@ -25,6 +25,9 @@ import sim.event.Event;
 
 /** Explains why a value had not reached {@code target} by the event {@code end}: no copy was sent, or none accepted. */
 record Transport(Memory memory, Value value, ForwardSlice trail, String target, int end, Facts facts) {
+    /** A task that retries waits for the reply, and then pauses. */
+    private static final int WAITS_PER_ATTEMPT = 2;
+
     void explain() {
         List<TracedMessage> sent = trail.carriers().stream()
                 .filter(copy -> copy.dest().equals(target))
@@ -53,7 +56,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
 
     /** Reports the most specific cause that is known. */
     private void reportCause(String sender, List<TracedMessage> sent, int lastMove) {
-        boolean isReported = reportUnusedContact(lastMove) || reportEnd(sender);
+        boolean isReported = reportUnusedContact(lastMove) || reportEnd(sender, sent);
         if (isReported) {
             return;
         }
@@ -149,7 +152,11 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                 sent.stream().anyMatch(copy -> copy != last && copy.src().equals(last.src()));
         if (last.rejection().isEmpty()) {
             facts.because(Cause.NOT_RESENT);
-            facts.adviseIf(!last.isReply() && last.sent() < end, hasRetried ? Advice.KEEP_RESENDING : Advice.RESEND);
+            boolean hasStopped = last.sent() < end
+                    && last.sender()
+                            .filter(task -> stillHolds(task, last.sent()))
+                            .isEmpty();
+            facts.adviseIf(!last.isReply() && hasStopped, hasRetried ? Advice.KEEP_RESENDING : Advice.RESEND);
         }
     }
 
@@ -192,7 +199,7 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     }
 
     /** Reports that the sender lost the value in a crash, or took it out of a field such as an outbox, if it did. */
-    private boolean reportEnd(String sender) {
+    private boolean reportEnd(String sender, List<TracedMessage> sent) {
         List<Holding> holdings = trail.holdingsAt(sender);
         List<Holding> ended = holdings.stream()
                 .filter(holding -> holdings.stream()
@@ -206,13 +213,27 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
             return false;
         }
         Holding holding = last.get();
-        if (memory.graph().taskOf(holding.end()).filter(this::isStillSending).isPresent()) {
-            // The task has its own copy, so the removal lost nothing.
+        Optional<TracedTask> holder = memory.graph().tasks().stream()
+                .filter(task -> task.node().equals(sender) && stillHolds(task, holding.end()))
+                .findFirst();
+        if (holder.isPresent()) {
+            int await = lastEvent(holder.get());
+            facts.observe(Words.name(holder.get()) + " may still have had " + value + ": it was waiting"
+                    + memory.graph().where(await));
+            facts.show(await);
             return true;
         }
         List<Holding> sources = holding.crash().isPresent() ? List.of() : otherSources(holding);
         if (!sources.isEmpty()) {
             reportSources(sources);
+            return true;
+        }
+        if (!sent.isEmpty()
+                && memory.graph().nanos(sent.getLast().sent()) > memory.graph().nanos(holding.end())) {
+            // A task kept its own copy and sent it later, so the removal lost nothing.
+            notResent(sent);
+            List<TracedTask> senders = sent.getLast().sender().stream().toList();
+            value.whyNot(memory.graph(), facts).ifPresent(whyNot -> whyNot.resent(senders, target));
             return true;
         }
         var why = new Why(memory.graph(), facts);
@@ -279,16 +300,35 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         value.whyNot(memory.graph(), facts).ifPresent(whyNot -> whyNot.resent(readers, target));
     }
 
-    /** Returns whether, at the time of the read, a task awaits the reply to a request with the value. */
-    private boolean isStillSending(TracedTask task) {
+    /**
+     * Returns whether a task still has its own copy of the value at the time of the read. It got that copy if it sent the
+     * value, or if it or its parent handled the value at {@code event}. A loop that has gone on since has dropped it.
+     */
+    private boolean stillHolds(TracedTask task, int event) {
         EventGraph graph = memory.graph();
-        List<Integer> latest = task.events().reversed().stream()
+        Optional<TracedTask> handler = graph.taskOf(event);
+        Optional<Integer> lastUse = trail.carriers().reversed().stream()
+                .filter(copy -> copy.sender().equals(Optional.of(task)) && copy.sent() < end)
+                .map(TracedMessage::sent)
+                .findFirst()
+                .or(() -> handler.filter(each -> each == task || task.parent().equals(handler))
+                        .map(_ -> event));
+        if (lastUse.isEmpty()
+                || task.start() >= end
+                || graph.crash(task.node(), task.start(), end).isPresent()) {
+            return false;
+        }
+        long waits = task.events().stream()
+                .filter(id -> lastUse.get() < id && id < end && graph.event(id) instanceof Event.Awaits)
+                .count();
+        return waits <= WAITS_PER_ATTEMPT && graph.event(lastEvent(task)) instanceof Event.Awaits;
+    }
+
+    private int lastEvent(TracedTask task) {
+        return task.events().reversed().stream()
                 .filter(id -> id < end)
-                .limit(2)
-                .toList();
-        return latest.size() == 2
-                && graph.event(latest.getFirst()) instanceof Event.Awaits
-                && trail.carriers().stream().anyMatch(copy -> copy.expectsReply() && copy.sent() == latest.getLast());
+                .findFirst()
+                .orElseThrow();
     }
 
     private boolean isSameLineOfTask(int change, int other) {
