@@ -102,7 +102,10 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 experiment.map(Experiment::sentence).stream().toList(),
                 culprits(),
                 quotes(heading, events, why, isSliced() ? "" : fields),
-                cause.flatMap(_ -> finding.advice()).map(Advice::text).orElse(null),
+                finding.advice()
+                        .filter(_ -> cause.equals(finding.cause()))
+                        .map(Advice::text)
+                        .orElse(null),
                 heading.replay());
     }
 

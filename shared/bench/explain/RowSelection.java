@@ -60,6 +60,7 @@ final class RowSelection {
                 .sorted(Comparator.comparing(row -> rows.get(row).rank()))
                 .toList();
         keep(marked.stream().limit(DECISIVE_MARKS));
+        keep(marked.stream().filter(row -> traceRows.isPromised(rows.get(row))));
         keep(marked.stream().filter(row -> !isRoutine(row)).limit(addsContext ? MAX_ROWS / 2 : MAX_ROWS));
         List<Integer> centres = kept.isEmpty() ? List.of(rows.size()) : List.copyOf(kept);
         List<Integer> nearestFirst = indexes()

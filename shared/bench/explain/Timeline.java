@@ -3,6 +3,7 @@ package bench.explain;
 import bench.explain.Explanation.Line;
 import bench.explain.TraceRows.Row;
 import bench.explain.finding.Finding;
+import bench.explain.flow.DataFlow;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
@@ -11,6 +12,8 @@ import bench.explain.graph.TracedTask;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,9 @@ import java.util.stream.Stream;
  *   <li>A shortened value keeps the first part that changed, and a value that the verdict names if there is room.
  *   <li>If the trace exceeds a screen, its last line counts what is left out. Faults and operations get the space
  *       before routine messages do.
+ *   <li>If replicas differ about a key of a transaction, then on each node that the verdict names, every change to that
+ *       key has a marked row with its line. So has the first arrival of each write that the node did not apply. If they
+ *       exceed a screen, the latest stay. The judge cannot see such changes in a process.
  * </ol>
  */
 final class Timeline {
@@ -58,10 +64,20 @@ final class Timeline {
                 .flatMap(id -> graph.taskOf(id).flatMap(TracedTask::origin).stream())
                 .filter(graph.mainRequests()::contains)
                 .map(TracedMessage::sent);
-        List<Integer> marks = Stream.of(finding.culprits().stream(), requests, found.stream(), origins)
+        SequencedMap<Integer, String> writes = DataFlow.writesToDifferingKey(failed);
+        Stream<Integer> carriers = writes.keySet().stream()
+                .flatMap(id -> graph.taskOf(id).flatMap(TracedTask::message).stream())
+                .map(TracedMessage::sent);
+        List<Integer> marks = Stream.of(
+                        finding.culprits().stream(),
+                        requests,
+                        writes.keySet().stream(),
+                        found.stream(),
+                        origins,
+                        carriers)
                 .flatMap(ids -> ids)
                 .toList();
-        var rows = new TraceRows(graph, marks);
+        var rows = new TraceRows(graph, marks, writes);
         // In a busy run, the neighbours of a row have nothing to do with it.
         boolean isBusy = !isShrunk && graph.operations().size() > RowSelection.MAX_ROWS;
         if (isBusy || graph.messages().size() > MAX_MESSAGES) {
@@ -76,7 +92,7 @@ final class Timeline {
      * @param marks the events of the messages that belong to those steps, the most important first
      */
     static List<Line> around(List<Row> steps, List<Integer> marks, EventGraph graph) {
-        var traceRows = new TraceRows(graph, marks);
+        var traceRows = new TraceRows(graph, marks, Map.of());
         var rows = new ArrayList<>(traceRows.of(RunOutline.of(graph, List.of(), marks)));
         rows.addAll(steps);
         rows.sort(Comparator.comparing(Row::position));

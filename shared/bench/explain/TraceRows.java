@@ -38,6 +38,7 @@ final class TraceRows {
     private final Deliveries deliveries;
     private final LastingFaults faults;
     private final Set<Integer> markedEvents;
+    private final Map<Integer, String> promised;
     private final Map<Integer, Integer> ranks = new HashMap<>();
 
     /** For each message that a fault dropped which began after it was sent, the event of the drop. */
@@ -46,8 +47,10 @@ final class TraceRows {
     /**
      * @param marked the most important first. A mark on anything that happens to a request or its reply is a mark on
      *     both.
+     * @param promised those marked changes and arrivals that must have their own rows, with a note for each arrival
      */
-    TraceRows(EventGraph graph, List<Integer> marked) {
+    TraceRows(EventGraph graph, List<Integer> marked, Map<Integer, String> promised) {
+        this.promised = promised;
         this.graph = graph;
         this.deliveries = new Deliveries(graph);
         this.faults = new LastingFaults(graph);
@@ -87,6 +90,10 @@ final class TraceRows {
 
     LastingFaults faults() {
         return faults;
+    }
+
+    boolean isPromised(Row row) {
+        return promised.containsKey(row.position());
     }
 
     /** Returns the marked rows and the faults. They are not folded, because a count would miss the unmarked repeats. */
@@ -138,7 +145,7 @@ final class TraceRows {
     /** Returns the arrivals that need their own rows. A request to a store already stands at its first arrival. */
     private Stream<Integer> lateArrivals(TracedMessage message) {
         return message.deliveries().stream()
-                .filter(deliveries::isLate)
+                .filter(delivery -> deliveries.isLate(delivery) || promised.containsKey(delivery.start()))
                 .filter(delivery ->
                         !deliveries.changesBy(delivery).isEmpty() || markedEvents.contains(delivery.start()))
                 .map(TracedTask::start)
@@ -195,7 +202,9 @@ final class TraceRows {
 
     private boolean isLate(TracedMessage message) {
         return message.deliveries().stream().limit(1).anyMatch(deliveries::isSlow)
-                || lateArrivals(message).findAny().isPresent();
+                || lateArrivals(message)
+                        .flatMap(id -> graph.taskOf(id).stream())
+                        .anyMatch(deliveries::isLate);
     }
 
     private boolean isInterleaved(TracedMessage request, TracedMessage reply) {
@@ -311,8 +320,9 @@ final class TraceRows {
     private Cells lateArrival(TracedTask delivery) {
         TracedMessage message = delivery.message().orElseThrow();
         String verb = Deliveries.isCopy(delivery) ? "receives a copy of " : "receives ";
+        String sent = "sent by " + message.src() + " " + graph.when(message.sent());
         return new Cells(
-                message.dest(), verb + message.text(), "sent by " + message.src() + " " + graph.when(message.sent()));
+                message.dest(), verb + message.text(), joined(promised.getOrDefault(delivery.start(), ""), sent));
     }
 
     private Cells step(int id, String what) {

@@ -32,17 +32,21 @@ class BrokenRuleTest {
     void replicasThatBreakATieByArrivalAreToldThatOrderMustNotMatter() {
         Check.line("check " + NODES + "6b-tie-by-arrival.java --strict --rate 5700 --time-limit 0.001"
                         + " --key-count 2 --nemesis= --seed 2")
-                .failsWith("made that change because `request.time() >=", "whatever the order in which updates")
+                .failsWith(
+                        "n0 replaced 701",
+                        "n1 replaced 702",
+                        "because `request.time() >=",
+                        "whatever the order in which updates")
                 .omits("Either write may win")
                 .omits("Fields read");
     }
 
     @Test
     @FullRun
-    void withoutADecidingBranchReplicasShowTheirOrdersOfWrites() {
+    void withoutADecidingBranchReplicasShowWhatEachReplaced() {
         Check.line("check tests/gallery/nodes/6c-last-to-arrive.java --strict --nemesis= --rate 5700 --time-limit"
                         + " 0.001 --key-count 2 --seed 2")
-                .failsWith("Why: For key 1, n0 stored 702, then 701; n1 stored 701, then 702.");
+                .failsWith("n0 replaced 702 at line 32", "n1 replaced 701 at line 32", "the last write to arrive wins");
     }
 
     @Test

@@ -141,7 +141,7 @@ class InvestigationTest {
         String why = Subject.of("challenges/exercises/6b-bug-timestamps.java", trial)
                 .explain()
                 .why();
-        assertTrue(why.matches("(?s)n\\d skipped `put.*`time == other.time`.*came from" + " .*getEpochSecond.*"), why);
+        assertTrue(why.matches("(?s).*n\\d did not apply .*`time == other.time`.*came from .*getEpochSecond.*"), why);
     }
 
     @Tag("long")

@@ -1,8 +1,8 @@
 package bench.explain.finding;
 
 /**
- * The repairs that an explanation can propose. Each names an action. An analysis gives one only where the run shows that
- * the node needs it and does not do it already, so a {@link Cause} alone implies none.
+ * What an explanation can propose. An analysis gives an order only where the run shows that the node does not follow
+ * it, so a {@link Cause} alone implies none. Where the node may already try to, the text names the usual cause instead.
  */
 public enum Advice {
     FORWARD("Forward each update until it has reached every node that serves reads."),
@@ -13,7 +13,7 @@ public enum Advice {
     USE_EQUALS("On strings and boxed numbers, == asks whether they are the same object. Use equals."),
     KEEP_HIGHEST_COMMIT("Commits can arrive in any order. Keep the highest offset for each key."),
     SAVE_FIRST("A node's fields do not survive a crash. Save what must last before replying."),
-    IGNORE_REPEATS("Apply an update only once: recognise a repeat by an id that is the same in each attempt."),
+    IGNORE_REPEATS("Usually a retry or a duplicate counts again because no stable id marks it as a repeat."),
     WRITE_BEFORE_READ("Before each read, write a unique value to seq-kv, which brings this node's view up to date."
             + " Writing an unchanged value does not help."),
     WRITE_UNIQUE_VALUE("Write a value that no node has written before, such as a random number."),
@@ -23,8 +23,10 @@ public enum Advice {
     ACKNOWLEDGE_LATER("Acknowledge a write only after the store has accepted it."),
     REFUSE_ONLY_IF_CERTAIN("Send a definite error only if the node knows that nothing took effect."),
     RETRY_COMMIT("Retry the commit in the node until that offset, or a higher one, is committed."),
-    DISTINGUISH_IDS("Put something into each id that no other node uses, such as the node's name."),
-    AGREE_ON_OWNER("Make all nodes agree on the one node that assigns a key's offsets."),
+    DISTINGUISH_IDS("Usually the id lacks a part that only its node uses, or that part overlaps another."),
+    CONFLICTING_WRITES("Replicas usually differ because the last write to arrive wins, two timestamps tie, or a clock"
+            + " ignores the timestamps that it receives."),
+    AGREE_ON_OWNER("Usually the nodes disagree about which of them assigns a key's offsets."),
     CHANGE_RETRY("The store rejected the same request each time. Change it before you retry."),
     WAIT_FOR_RESPONSE("Wait longer than a round trip before you send a message again."),
     SEND_ONLY_CHANGES("Do not send a peer the same values again once it has responded."),

@@ -78,21 +78,8 @@ public final class Facts {
         suspect = suspect.or(() -> line);
     }
 
-    /**
-     * Adds a second account of the failure, with its first detail and a {@code caveat}, unless the same line decided
-     * both. A line stays blamed only if both blame it.
-     */
-    public void addAlternative(Facts other, String caveat) {
-        events.addAll(other.events);
-        suspect = suspect.filter(line -> other.suspect.equals(Optional.of(line)));
-        if (isDecided() && decision.equals(other.decision)) {
-            return;
-        }
-        sentences.addAll(other.summary());
-        say(caveat);
-        List<String> further = details.stream().skip(1).toList();
-        other.details.stream().findFirst().ifPresent(details::add);
-        further.forEach(details::addLast);
+    public void withdrawBlame() {
+        suspect = Optional.empty();
     }
 
     public void decidedBy(DecidingSteps deciding) {

@@ -5,6 +5,8 @@ import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
+import bench.explain.flow.ForwardSlice.Holding;
+import bench.explain.flow.Memory.Write;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
@@ -12,13 +14,15 @@ import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
 import bench.explain.why.Overtaking;
 import bench.explain.why.Why;
+import bench.explain.why.WhyNot;
+import bench.slice.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,15 +39,82 @@ public final class DataFlow {
 
     /** Returns what the event graph shows about the anomaly, or nothing if the anomaly is not about a value. */
     public static Optional<Finding> analyse(FailedRun run) {
-        // In a trace that was cut short, a message that is not there may still have been sent.
-        boolean isComplete = run.graph().trace().isComplete();
-        if (!isComplete
-                || run.evidence().isEmpty()
-                || AnomalyTrait.NOT_ABOUT_VALUES.appliesTo(run.anomaly().type())) {
+        if (!canFollowValues(run)) {
             return Optional.empty();
         }
         Memory memory = new Memory(run.graph());
         return new Witnesses(run, memory).find().map(witness -> explain(run, memory, witness));
+    }
+
+    /** In a trace that was cut short, a message that is not there may still have been sent. */
+    private static boolean canFollowValues(FailedRun run) {
+        return run.graph().trace().isComplete()
+                && !run.evidence().isEmpty()
+                && !AnomalyTrait.NOT_ABOUT_VALUES.appliesTo(run.anomaly().type());
+    }
+
+    /**
+     * If replicas differ about a key, returns their changes to it, and the first arrival of each write that one of them
+     * did not apply. The latest event comes first. An arrival has a note for its row, and a change has an empty one.
+     */
+    public static SequencedMap<Integer, String> writesToDifferingKey(FailedRun run) {
+        var notes = new TreeMap<Integer, String>(Comparator.reverseOrder());
+        if (!canFollowValues(run) || !run.anomaly().type().equals("diverged")) {
+            return notes;
+        }
+        Memory memory = new Memory(run.graph());
+        if (!(new Witnesses(run, memory).find().orElse(null) instanceof Witness.Diverged diverged)) {
+            return notes;
+        }
+        Set<String> fields = fieldsOfKey(run, memory, diverged);
+        if (fields.isEmpty()) {
+            return notes;
+        }
+        for (Value value : diverged.writes()) {
+            var trail = new ForwardSlice(memory, value);
+            for (BackwardSlice read : finalReads(run, memory)) {
+                List<Holding> holdings = trail.holdingsIn(read.author(), fields);
+                holdings.stream()
+                        .flatMap(holding -> changesOf(holding, diverged.key(), memory))
+                        .forEach(change -> notes.put(change.event(), ""));
+                trail.firstArrival(read).filter(_ -> holdings.isEmpty()).ifPresent(arrival -> {
+                    String line = value.whyNot(run.graph(), new Facts(run.graph()))
+                            .flatMap(whyNot -> whyNot.lineOfSkip(arrival, fields))
+                            .map(place -> ", " + run.graph().name(place))
+                            .orElse("");
+                    notes.merge(arrival.start(), value + " is not applied" + line, (one, two) -> one + "; " + two);
+                });
+            }
+        }
+        return notes;
+    }
+
+    /** A cell that holds several keys, such as an immutable map, also changes for the other keys. */
+    private static Stream<Write> changesOf(Holding holding, Object key, Memory memory) {
+        return holding.cell().name().contains("[" + key + "]")
+                ? memory.writesTo(holding.cell()).stream()
+                : Stream.concat(Stream.of(holding.gain()), holding.removal().stream());
+    }
+
+    private static List<BackwardSlice> finalReads(FailedRun run, Memory memory) {
+        return run.evidence().stream()
+                .flatMap(operation -> operation.reply().stream())
+                .map(reply -> new BackwardSlice(memory, reply))
+                .toList();
+    }
+
+    /** Returns the names of the fields in which the final reads found the key's values. An outbox is empty by then. */
+    private static Set<String> fieldsOfKey(FailedRun run, Memory memory, Witness.Diverged diverged) {
+        if (!run.graph().trace().looksIntoNodes()) {
+            return Set.of();
+        }
+        List<BackwardSlice> reads = finalReads(run, memory);
+        return diverged.writes().stream()
+                .flatMap(value -> new ForwardSlice(memory, value).holdings(cell -> !cell.isInStore()).stream())
+                .filter(holding -> reads.stream()
+                        .anyMatch(read -> read.reads(holding.cell()) && holding.covers(read.end(), read.end())))
+                .flatMap(holding -> holding.cell().fields().stream())
+                .collect(Collectors.toSet());
     }
 
     private static Finding explain(FailedRun run, Memory memory, Witness witness) {
@@ -53,8 +124,12 @@ public final class DataFlow {
         switch (witness) {
             case Witness.Missing missing -> explainMissing(run, memory, missing, read, facts);
             case Witness.Diverged diverged -> {
-                reportOrders(run, memory, diverged, facts);
-                explainSides(run, memory, diverged, facts);
+                boolean hasLostValue = explainSides(run, memory, diverged, facts);
+                if (!hasLostValue) {
+                    return facts.toFinding(finalReads(run, memory).stream()
+                            .map(BackwardSlice::end)
+                            .toList());
+                }
             }
             case Witness.Refused refused -> {
                 wrong.explainRefused(refused.value(), refused.refusal());
@@ -146,57 +221,64 @@ public final class DataFlow {
     }
 
     /**
-     * Either of two concurrent writes may win, so a replica that kept its own value may be right. Then this explains
-     * both sides, beginning with a value that never arrived.
+     * Either of two writes may win, so the run cannot show which replica is wrong, and no line is blamed. If each replica
+     * received the value that it lacks, this says how each decided. Otherwise it follows the value that got lost,
+     * and returns true.
      */
-    private static void explainSides(FailedRun run, Memory memory, Witness.Diverged diverged, Facts facts) {
-        Predicate<Witness.Missing> hasArrived =
-                side -> arrivesBefore(memory, side, side.reply().sent());
-        int written = diverged.missing().value().request().sent();
-        var sides = new ArrayList<>(List.of(diverged.missing()));
-        diverged.opposite()
-                .filter(other -> !arrivesBefore(memory, other, written))
-                .filter(other -> hasArrived.test(other) || hasArrived.test(diverged.missing()))
-                .ifPresent(sides::add);
-        sides.sort(Comparator.comparing(hasArrived::test));
-        Witness.Missing first = sides.getFirst();
-        explainMissing(run, memory, first, new BackwardSlice(memory, first.reply()), facts);
-        if (sides.size() > 1) {
-            Witness.Missing second = sides.getLast();
-            var otherSide = new Facts(memory.graph());
-            explainMissing(run, memory, second, new BackwardSlice(memory, second.reply()), otherSide);
-            facts.addAlternative(otherSide, "Either write may win, so one of the two nodes may be right");
+    private static boolean explainSides(FailedRun run, Memory memory, Witness.Diverged diverged, Facts facts) {
+        Set<String> fields = fieldsOfKey(run, memory, diverged);
+        List<Witness.Missing> sides = diverged.sides();
+        Optional<Witness.Missing> lost = sides.stream()
+                .filter(side -> !wasTurnedDown(memory, side, fields))
+                .findFirst();
+        if (lost.isPresent()) {
+            Witness.Missing side = lost.get();
+            explainMissing(run, memory, side, new BackwardSlice(memory, side.reply()), facts);
+        } else if (sides.size() > 1) {
+            Witness.Missing one = sides.getFirst();
+            Witness.Missing other = sides.getLast();
+            facts.say("For key " + diverged.key() + ", both nodes received both writes, but "
+                    + one.reply().src() + " kept " + other.value() + " and "
+                    + other.reply().src() + " kept " + one.value());
+            facts.advise(Advice.CONFLICTING_WRITES);
         }
-    }
-
-    private static boolean arrivesBefore(Memory memory, Witness.Missing side, int event) {
-        return new ForwardSlice(memory, side.value())
-                .arrivalsAt(side.reply().src()).stream().anyMatch(task -> task.start() < event);
-    }
-
-    /** Says in which order each replica stored the key's values in the fields that its read used. */
-    private static void reportOrders(FailedRun run, Memory memory, Witness.Diverged diverged, Facts facts) {
-        Map<String, String> orders = new TreeMap<>();
-        for (TracedMessage reply :
-                run.evidence().stream().flatMap(each -> each.reply().stream()).toList()) {
-            BackwardSlice read = new BackwardSlice(memory, reply);
-            Map<Integer, Value> byTime = new TreeMap<>();
-            for (Value value : diverged.writes()) {
-                new ForwardSlice(memory, value)
-                        .holdingsAt(read.author()).stream()
-                                .filter(holding -> read.reads(holding.cell())
-                                        && holding.gain().time() < read.end())
-                                .forEach(holding -> byTime.put(holding.gain().time(), value));
+        var why = new Why(run.graph(), facts);
+        var tests = new ArrayList<Step>();
+        for (Witness.Missing side : sides) {
+            if (!wasTurnedDown(memory, side, fields)) {
+                continue;
             }
-            String order =
-                    byTime.values().stream().map(Value::toString).distinct().collect(Collectors.joining(", then "));
-            if (!order.isEmpty()) {
-                orders.put(read.author(), read.author() + " stored " + (order.contains(",") ? "" : "only ") + order);
+            var trail = new ForwardSlice(memory, side.value());
+            var read = new BackwardSlice(memory, side.reply());
+            List<Holding> holdings = trail.holdingsIn(read.author(), fields);
+            if (holdings.isEmpty()) {
+                WhyNot whyNot = side.value().whyNot(run.graph(), facts).orElseThrow();
+                tests.addAll(whyNot.applied(trail.firstArrival(read).orElseThrow(), fields));
+                lost.ifPresent(_ -> facts.say("Either write may win, so one of the two nodes may be right"));
+            } else if (lost.isEmpty()) {
+                tests.addAll(why.replaced(holdings.getLast().end(), side.value().toString()));
             }
         }
-        if (orders.size() > 1) {
-            facts.observe("For key " + diverged.key() + ", " + String.join("; ", orders.values()));
+        if (lost.isEmpty()) {
+            why.compared(tests);
         }
+        facts.withdrawBlame();
+        return lost.isPresent();
+    }
+
+    /** Whether a replica received the value that it lacks, and its own code skipped or replaced that value. */
+    private static boolean wasTurnedDown(Memory memory, Witness.Missing side, Set<String> fields) {
+        var trail = new ForwardSlice(memory, side.value());
+        var read = new BackwardSlice(memory, side.reply());
+        boolean hasArrived = trail.firstArrival(read)
+                .filter(arrival -> memory.graph()
+                        .crash(read.author(), arrival.start(), read.end())
+                        .isEmpty())
+                .isPresent();
+        return hasArrived
+                && !fields.isEmpty()
+                && memory.graph().recording().isPresent()
+                && trail.holdingsIn(read.author(), fields).stream().allMatch(holding -> holding.end() < read.end());
     }
 
     /** The culprits are the wrong reply and the first event, with its reply if it is a read of a store. */

@@ -45,10 +45,12 @@ final class ForwardSlice {
         this.carriers = memory.graph().messages().stream()
                 .filter(message -> message.isBetweenServers() && future.get(message.sent()))
                 .filter(message -> value.countIn(message) > 0 && (!isQuery(message) || hasCollection(message)))
+                .filter(message -> value.mayReach(message.sent()))
                 .toList();
         for (Write write : memory.writes()) {
             Cell cell = write.cell();
-            if (future.get(write.time()) && isIn(cell, write.after()) && !isIn(cell, write.before())) {
+            boolean isGain = future.get(write.time()) && isIn(cell, write.after()) && !isIn(cell, write.before());
+            if (isGain && value.mayReach(write.event())) {
                 Optional<Write> removal = memory.writesTo(cell).stream()
                         .filter(later -> later.time() > write.time() && !isIn(cell, later.after()))
                         .findFirst();
@@ -103,6 +105,13 @@ final class ForwardSlice {
                 .toList();
     }
 
+    /** Returns the first arrival of the value at the node that served a read, if that was before the read began. */
+    Optional<TracedTask> firstArrival(BackwardSlice read) {
+        return arrivalsAt(read.author()).stream()
+                .filter(arrival -> arrival.start() < read.startAt(read.author()))
+                .findFirst();
+    }
+
     /** Returns the holdings in the cells that {@code filter} accepts, in order. */
     List<Holding> holdings(Predicate<Cell> filter) {
         return holdings.stream().filter(holding -> filter.test(holding.cell())).toList();
@@ -110,5 +119,9 @@ final class ForwardSlice {
 
     List<Holding> holdingsAt(String owner) {
         return holdings(cell -> cell.owner().equals(owner));
+    }
+
+    List<Holding> holdingsIn(String owner, Set<String> fields) {
+        return holdings(cell -> cell.owner().equals(owner) && fields.containsAll(cell.fields()));
     }
 }

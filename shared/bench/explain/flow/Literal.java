@@ -4,9 +4,11 @@ import bench.explain.flow.Memory.Cell;
 import bench.explain.graph.Endpoints;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
+import bench.explain.why.Taint;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -15,8 +17,9 @@ import tools.jackson.databind.JsonNode;
  * A value that nodes copy unchanged: an element of a set, a message in a log, or the content of a register.
  *
  * <p>A shrunk run uses values that nothing else is likely to equal. In other runs a 5 may as well be an offset, a
- * sequence number, or the value of another key. There it counts only next to its key, and not in the slots of a message
- * in which nodes send numbers of their own.
+ * sequence number, or the value of another key. There it counts only next to its key, and only where the recording
+ * shows that it was copied. Processes have no recording, so the slots of a message in which they send numbers of their
+ * own are left out instead.
  */
 final class Literal implements Value {
     /** A run with fewer operations than this is unlikely to have a count or an offset above it. */
@@ -25,11 +28,13 @@ final class Literal implements Value {
     /** Sequence numbers and clocks give themselves away in a node's first messages. */
     private static final int SAMPLED_MESSAGES = 2_000;
 
+    private final EventGraph graph;
     private final TracedMessage request;
     private final long number;
     private final Set<Long> key;
     private final int horizon;
     private final boolean isDistinctive;
+    private final Optional<Taint> copies;
     private final Set<String> bookkeepingSlots = new HashSet<>();
 
     /** Creates the value that a client sent in {@code request}. {@code key} is null if the workload has no keys. */
@@ -38,13 +43,17 @@ final class Literal implements Value {
     }
 
     Literal(EventGraph graph, TracedMessage request, Object key, long number, int horizon) {
+        this.graph = graph;
         this.horizon = horizon;
         this.request = request;
         this.number = number;
         this.isDistinctive = number > MAX_COUNT && graph.operations().size() < MAX_COUNT;
         this.key = key == null || isDistinctive ? Set.of() : Occurrence.integersIn(key.toString());
-        if (!isDistinctive) {
-            findBookkeepingSlots(graph);
+        this.copies = graph.stepAt(request.sent())
+                .filter(_ -> !isDistinctive)
+                .map(body -> new Taint(graph.recording().orElseThrow(), body, number, true));
+        if (!isDistinctive && copies.isEmpty()) {
+            findBookkeepingSlots();
         }
     }
 
@@ -56,6 +65,11 @@ final class Literal implements Value {
     @Override
     public long number() {
         return number;
+    }
+
+    @Override
+    public boolean mayReach(int event) {
+        return copies.map(taint -> taint.reaches(event, graph)).orElse(true);
     }
 
     @Override
@@ -97,7 +111,7 @@ final class Literal implements Value {
     }
 
     /** Finds the slots in which a node sent a number that it had never received, or one that it counts up. */
-    private void findBookkeepingSlots(EventGraph graph) {
+    private void findBookkeepingSlots() {
         boolean valuesStartAtOne =
                 request.type().equals("send") || request.type().equals("txn");
         Map<String, Set<Long>> received = new HashMap<>();
@@ -111,7 +125,10 @@ final class Literal implements Value {
                 if (isInvented && Endpoints.isNode(message.src())) {
                     bookkeepingSlots.add(kind(message) + found.slot());
                 }
-                received.computeIfAbsent(message.dest(), _ -> new HashSet<>()).add(found.number());
+                if (!message.deliveries().isEmpty()) {
+                    received.computeIfAbsent(message.dest(), _ -> new HashSet<>())
+                            .add(found.number());
+                }
             }
         }
     }

@@ -218,7 +218,7 @@ record MissingValue(
                 .ifPresent(cause -> facts.show(cause.sent()));
         staleReadBehind(removal).ifPresent(stale -> {
             new StaleReads(memory, facts).describe(stale);
-            facts.advise(Advice.USE_CAS);
+            facts.adviseIf(facts.isBecause(Cause.OVERWRITTEN), Advice.USE_CAS);
         });
         why().changed(removal.event());
     }

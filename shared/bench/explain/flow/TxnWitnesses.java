@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Derives witnesses from the anomalies of transactions, on registers and on lists. */
 final class TxnWitnesses {
@@ -26,9 +27,6 @@ final class TxnWitnesses {
                     && (write.op.value().equals(op.value()) || op.elements().contains(write.op.value()));
         }
     }
-
-    /** The order of more writes than this does not fit into a sentence. */
-    private static final int MAX_ORDERED_WRITES = 6;
 
     private final FailedRun run;
     private final List<Step> writes = new ArrayList<>();
@@ -81,23 +79,24 @@ final class TxnWitnesses {
 
     private Witness withAllWrites(Witness witness) {
         Object key = run.anomaly().evidence().key();
-        if (key == null || !(witness instanceof Witness.Missing missing) || writes.size() > MAX_ORDERED_WRITES) {
+        if (key == null || !(witness instanceof Witness.Missing missing)) {
             return witness;
         }
-        List<Value> values = writes.stream()
-                .filter(write -> write.op().value() instanceof Long
-                        && !write.txn().requests().isEmpty())
-                .<Value>map(
-                        write -> new Literal(run.graph(), write.txn().requests().getLast(), key, (Long)
-                                write.op().value()))
-                .toList();
+        List<Value> values =
+                writes.stream().flatMap(write -> literal(write).stream()).toList();
         Optional<Witness.Missing> opposite = missing.instead()
                 .flatMap(kept -> reads.stream()
                         .flatMap(read -> read.txn().reply().stream())
                         .filter(reply -> !reply.src().equals(missing.reply().src()))
                         .findFirst()
                         .map(reply -> new Witness.Missing(kept, reply, Optional.of(missing.value()))));
-        return new Witness.Diverged(missing, opposite, key, values);
+        return new Witness.Diverged(
+                Stream.concat(Stream.of(missing), opposite.stream()).toList(), key, values);
+    }
+
+    private Optional<Value> literal(Step write) {
+        return Witnesses.literal(
+                run.graph(), write.txn(), write.op().key(), write.op().value());
     }
 
     private static Optional<Step> missedOwnWrite(TracedOperation txn) {
@@ -141,8 +140,7 @@ final class TxnWitnesses {
         return writes.stream()
                 .filter(write -> write.op().kind() != MicroOp.Kind.APPEND && read.sees(write))
                 .findFirst()
-                .flatMap(write -> Witnesses.literal(
-                        run.graph(), write.txn(), write.op().key(), write.op().value()));
+                .flatMap(this::literal);
     }
 
     private boolean misses(Step read, Step write) {

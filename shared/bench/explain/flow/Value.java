@@ -36,6 +36,11 @@ interface Value {
         return countIn(message) > 0;
     }
 
+    /** Returns false if what looks like the value in an event's message or change cannot be traced back to it. */
+    default boolean mayReach(int event) {
+        return true;
+    }
+
     /** Returns the event from which on the same value may come from other clients, and so is no longer followed. */
     default int horizon() {
         return Integer.MAX_VALUE;

@@ -19,15 +19,15 @@ sealed interface Witness {
     record OwnWrite(Value value, TracedMessage reply) implements Witness {}
 
     /**
-     * Replicas disagree about a key, and one of them misses a value.
+     * Replicas disagree about a key.
      *
-     * @param opposite the other replica's side: it misses the value that the first one has
+     * @param sides for one replica or for both, the value that it lacks and the other one has
      * @param writes all values of that key
      */
-    record Diverged(Missing missing, Optional<Missing> opposite, Object key, List<Value> writes) implements Witness {
+    record Diverged(List<Missing> sides, Object key, List<Value> writes) implements Witness {
         @Override
         public TracedMessage reply() {
-            return missing.reply();
+            return sides.getFirst().reply();
         }
     }
 

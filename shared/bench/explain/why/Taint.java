@@ -1,7 +1,9 @@
 package bench.explain.why;
 
+import bench.explain.graph.EventGraph;
 import bench.slice.Recording;
 import bench.slice.Step;
+import bench.slice.Step.Kind;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,23 +11,41 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A dynamic forward slice: the steps whose values are a client's value, or were computed from it. */
-final class Taint {
+public final class Taint {
     static final int ABSENT = 6;
 
     private final BitSet tainted = new BitSet();
     private final Map<Step, Integer> depths = new HashMap<>();
+    private final Recording recording;
 
-    /** @param request the body in which the client sent {@code number} */
-    Taint(Recording recording, Step request, long number) {
+    /**
+     * @param request the body in which the client sent {@code number}
+     * @param isOnlyCopies whether to leave out what operators compute from it, such as a checksum
+     */
+    public Taint(Recording recording, Step request, long number, boolean isOnlyCopies) {
+        this.recording = recording;
         ReplyValues.leaves(request)
                 .filter(leaf -> leaf.scalar().equals(Optional.of(Long.toString(number))))
                 .forEach(leaf -> tainted.set(leaf.id()));
         for (Step step :
                 recording.steps().subList(request.id(), recording.steps().size())) {
-            if (step.object().isEmpty() && isDerived(step)) {
+            boolean isComputed = step.is(Kind.OPERATOR) && step.source().isEmpty();
+            if (step.object().isEmpty() && !(isOnlyCopies && isComputed) && isDerived(step)) {
                 tainted.set(step.id());
             }
         }
+    }
+
+    /** Whether the value went into the message that an event sends, or into the change that it makes to a field. */
+    public boolean reaches(int event, EventGraph graph) {
+        if (graph.messageOf(event).isPresent()) {
+            return graph.stepAt(event).filter(this::isIn).isPresent();
+        }
+        return graph.taskOf(event).stream()
+                .flatMap(task -> recording.stepsOf(task.number()).stream())
+                .filter(step -> step.isChange() && step.place().equals(graph.placeOf(event)))
+                .anyMatch(change ->
+                        isIn(change) || change.key().filter(this::isIn).isPresent());
     }
 
     private boolean isDerived(Step step) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import sim.event.Event;
 
 /** Answers "why did this happen?" from a run's recording. Without a recording, it says nothing. */
 public final class Why {
@@ -89,6 +90,28 @@ public final class Why {
                         .toList());
             }
         });
+    }
+
+    /** Says where a change of a field replaced a value. Returns the comparisons that let it. */
+    public List<Step> replaced(int event, String value) {
+        Optional<Condition> guard =
+                change(event).flatMap(Condition::guardOf).map(Condition::of).flatMap(Condition::onState);
+        Event.Changed change = (Event.Changed) graph.event(event);
+        facts.detail(change.node()
+                + (change.after() == null ? " removed " : " replaced ")
+                + value
+                + graph.where(event)
+                + guard.map(each -> ", because " + each.text(words)).orElse(""));
+        return guard.map(Condition::tests).orElse(List.of());
+    }
+
+    /** Says where the operands of these comparisons came from. */
+    public void compared(List<Step> tests) {
+        boolean isExplained = tests.stream().anyMatch(this::reportIndependence);
+        if (!isExplained) {
+            Derivation.explain(
+                    tests.stream().flatMap(test -> test.operands().stream()).toList(), 2, words, facts);
+        }
     }
 
     private Optional<Step> change(int event) {

@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import sim.event.Place;
 
-/** Answers "why did this value go no further?" from a run's recording. Each method returns whether it found out. */
+/** Answers "why did this value go no further?" from a run's recording. A boolean result says whether it found out. */
 public final class WhyNot {
 
     private final EventGraph graph;
@@ -47,16 +49,63 @@ public final class WhyNot {
         this.facts = facts;
         this.words = new StepWords(graph);
         this.why = new Why(graph, facts);
-        this.taint = new Taint(recording, graph.stepAt(request.sent()).orElseThrow(), number);
+        this.taint = new Taint(recording, graph.stepAt(request.sent()).orElseThrow(), number, false);
         this.value = value;
     }
 
-    /** Looks at the task that got the value: a handler, or the sender of the request whose reply had it. */
-    public boolean stored(TracedTask arrival) {
-        TracedTask task = arrival.message()
+    /** Returns the task that got a message's content: a handler, or the sender of the request that it answers. */
+    private static TracedTask receiver(TracedTask arrival) {
+        return arrival.message()
                 .flatMap(TracedMessage::request)
                 .flatMap(TracedMessage::sender)
                 .orElse(arrival);
+    }
+
+    /** Says that the value arrived and did not go into these fields. Returns the comparisons that decided so. */
+    public List<Step> applied(TracedTask arrival, Set<String> fields) {
+        Optional<Omission> skip = skip(arrival, fields);
+        Optional<Condition> condition = skip.flatMap(
+                each -> each.condition(taint, recording.stepsOf(each.step().task())));
+        String reason = condition
+                .map(each -> ", because " + each.text(words))
+                .or(() -> skip.map(each -> words.at(each.step())))
+                .orElse("");
+        facts.detail(arrival.node() + " did not apply " + value + reason);
+        return condition.map(Condition::tests).orElse(List.of());
+    }
+
+    /** Returns the line that kept the value out of these fields, or else the last one that used it. */
+    public Optional<Place> lineOfSkip(TracedTask arrival, Set<String> fields) {
+        return skip(arrival, fields)
+                .map(Omission::step)
+                .or(() -> closestUse(arrival, Integer.MAX_VALUE))
+                .flatMap(Step::place);
+    }
+
+    /** A batch has a skip for each of its stale writes. The one for this value follows its use most closely. */
+    private Optional<Omission> skip(TracedTask arrival, Set<String> fields) {
+        Function<Omission, Step> use =
+                each -> closestUse(arrival, each.step().id()).orElseThrow();
+        return omissions(receiver(arrival), fields::contains)
+                .filter(each -> each.skipped().isPresent() || Omission.isRefusedStore(each.step(), taint))
+                .filter(each -> closestUse(arrival, each.step().id()).isPresent())
+                .min(Comparator.comparing(use.andThen(taint::depthIn))
+                        .thenComparing(
+                                each -> each.step().id() - use.apply(each).id()));
+    }
+
+    /** Returns the last step before another one that had the value itself, or else the smallest thing that holds it. */
+    private Optional<Step> closestUse(TracedTask arrival, int before) {
+        return recording.stepsOf(receiver(arrival).number()).reversed().stream()
+                .filter(step -> step.id() < before && step.event() >= arrival.start())
+                .filter(step -> step.is(Kind.VARIABLE) || step.is(Kind.RESULT))
+                .filter(taint::isIn)
+                .min(Comparator.comparingInt(taint::depthIn));
+    }
+
+    /** Looks at the task that got the value. */
+    public boolean stored(TracedTask arrival) {
+        TracedTask task = receiver(arrival);
         boolean isForwarded = recording.stepsOf(task.number()).stream()
                 .anyMatch(step -> step.is(Kind.SENT) && words.message(step).expectsReply() && taint.isIn(step));
         return report(omissions(task, Omission.STORES)
