@@ -73,6 +73,15 @@ class DataFlowTest {
             peers().forEach(peer -> send(peer, new Copy(m.element(), seen.size()))); return new AddOk(); });
         """;
 
+    /** Empties an outbox into a task, which first runs the given statement. No node has a handler for its request. */
+    private static final String DRAIN = """
+        record Push(Set<Long> elements) implements Request<AddOk> {}
+        on(Add.class, m -> { seen.add(m.element()); unread.add(m.element()); return new AddOk(); });
+        every(Duration.ofSeconds(1), () -> { if (unread.isEmpty()) return;
+            var push = new Push(Set.copyOf(unread)); unread.clear();
+            go(() -> { %s rpc(peers().getFirst(), push); }); });
+        """;
+
     private static final List<Object> ONE_ELEMENT = List.of(new SetAction.Add(0));
     private static final List<Object> TWO_ADDS = List.of(new CounterAction.Add(1), new CounterAction.Add(1));
     private static final List<Object> GENERATED = List.of();
@@ -413,6 +422,36 @@ class DataFlowTest {
             """);
         assertSays(run.finding(), null, "It was sent on to");
         assertAdvice(run, null);
+    }
+
+    @Test
+    void doesNotBlameARemovalWhileATaskThatItStartedHoldsTheValue() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, DRAIN.formatted("sleep(Duration.ofSeconds(60));"));
+        assertSays(run.finding(), null, "may still have had 701: it was waiting at line 6");
+        assertAdvice(run, null);
+    }
+
+    @Test
+    void doesNotBlameARemovalAfterWhichATaskSentTheValue() throws Exception {
+        TracedFailure run = set("--node-count 2", ONE_ELEMENT, DRAIN.formatted("sleep(Duration.ofMillis(300));"));
+        assertSays(run.finding(), null, "n1 rejected it");
+        assertFalse(run.finding().statement().contains("removed"), run.finding()::statement);
+        assertAdvice(run, null);
+    }
+
+    /** The run shifts each element by 701, so the client adds 0. */
+    @Tag("long")
+    @Test
+    void doesNotTakeANumberThatWasComputedFromTheValueForACopy() throws Exception {
+        String options = "--node-count 2 --latency 100 --nemesis partition --nemesis-interval 0.05";
+        TracedFailure run = set(options, List.of(new SetAction.Add(-701)), SEND_ONCE + """
+            on(Copy.class, (Copy m) -> { seen.add(m.element()); });
+            on(Beat.class, (Beat m) -> {});
+            every(Duration.ofSeconds(1), () -> { int sum = 0; for (long element : seen) sum += (int) element;
+                send(peers().getFirst(), new Beat(sum)); });
+            """);
+        assertSays(run.finding(), Cause.NOT_RESENT, "sent value 0 to n1 once", "did not recognise it in any later");
+        assertWire(run, Cause.NOT_RESENT, "sent value 0 to n1 once", "did not recognise it in any later");
     }
 
     private static void assertMarks(TracedFailure run, String message) {

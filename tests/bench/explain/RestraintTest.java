@@ -1,5 +1,6 @@
 package bench.explain;
 
+import bench.source.SourceProblem;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,8 +13,62 @@ import testing.FullRun;
 /** An explanation does not blame a step merely because the missing value was near it. */
 @Tag("long")
 class RestraintTest {
+    private static final String NODES = "tests/bench/explain/nodes/";
+
     @TempDir
     private Path workspace;
+
+    @Test
+    void aDigestThatEqualsAValueIsNotTakenForIt() {
+        Check.line("check " + NODES + "3c-xor-digests.java --rate 57 --time-limit 0.081 --nemesis-interval 0.0086"
+                        + " --seed 2")
+                .failsWith("broadcast 0 ", "left out value 0", "!ours.get(bucketOf(value))")
+                .omits("received value 0");
+    }
+
+    @Test
+    void replicasThatTieShowBothSkipsAndTheUsualCauses() {
+        Check.line("check " + NODES + "6b-no-tie-breaker.java --strict --rate 5700 --time-limit 0.001 --key-count 2"
+                        + " --nemesis= --seed 2")
+                .failsWith("701 is not applied, line 78", "702 is not applied, line 78", "two timestamps tie")
+                .omits("clock = ")
+                .omits("-->");
+    }
+
+    /** The peer is right to skip the older write. The mistake is the local write that replaced a newer one. */
+    @Test
+    @FullRun
+    void aLongRunKeepsEveryWriteToTheKeyThatDiffers() throws IOException, SourceProblem {
+        String options =
+                "--strict --rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis= --seed 218";
+        EditedSolution.ofFile("challenges/exercises/6b-bug-timestamps.java")
+                .replacing(
+                        "long time = now().getEpochSecond();",
+                        "long time = clock = Math.max(clock + 1, now().toEpochMilli());")
+                .replacing("Stage6bBug() {", "private long clock; Stage6bBug() {")
+                .check(workspace, options.split(" "))
+                .failsWith(
+                        "Left out: ",
+                        "n1         store[158] becomes",
+                        "723 is not applied",
+                        "n1 replaced 722",
+                        "| store.put(key, write);")
+                .omits("-->");
+    }
+
+    @Test
+    void anIdThatHasItsNodesIndexShowsThatIndexOnBothNodes() {
+        Check.line("check " + NODES + "2-bits-overlap.java --rate 5700 --time-limit 0.001 --nemesis-interval 0.001"
+                        + " --seed 2")
+                .failsWith("(node << 12)", "(0 << 12)", "(2 << 12)", "Advice: Usually ")
+                .omits("Put something");
+    }
+
+    @Test
+    void aCollectionThatIsTooLongToQuoteIsNamed() {
+        Check.line("check " + NODES + "5a-one-segment.java --rate 150 --time-limit 0.27 --key-count 3 --seed 20")
+                .failsWith("left out 710, which was in `segments`.");
+    }
 
     @Test
     void anOutboxThatEmptiesIsNotBlamed() throws IOException {

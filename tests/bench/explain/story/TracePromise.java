@@ -3,6 +3,8 @@ package bench.explain.story;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.checker.Evidence;
+import bench.checker.txn.Txn;
 import bench.explain.Explanation.Line;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
@@ -12,6 +14,7 @@ import bench.explain.graph.EventGraph;
 import bench.explain.graph.FaultPhrases;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
+import bench.explain.graph.TracedOperation;
 import bench.explain.graph.TracedTask;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,6 +74,7 @@ public final class TracePromise {
         promise.lateArrivalsHaveRows();
         promise.shortenedValuesKeepWhatMatters();
         promise.routineMessagesComeLast();
+        promise.writesToADifferingKeyAreMarked();
     }
 
     private void require(boolean condition, String problem, Line row) {
@@ -326,6 +331,89 @@ public final class TracePromise {
 
     private static List<String> words(String text) {
         return WORD.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    private void writesToADifferingKeyAreMarked() {
+        if (!found.explanation().anomaly().equals("diverged")) {
+            return;
+        }
+        Evidence evidence = found.outcome().failure("diverged").orElseThrow().evidence();
+        List<TracedOperation> reads = evidence.lines().stream()
+                .flatMap(line -> graph.operationAt(line).stream())
+                .toList();
+        List<String> returned = valuesOf(reads, evidence.key(), true);
+        List<String> nodes =
+                reads.stream().map(TracedOperation::server).distinct().toList();
+        List<Integer> changes = changesTo(evidence.key(), nodes, returned);
+        for (int id : changes) {
+            Event.Changed change = (Event.Changed) graph.event(id);
+            requireMarked(
+                    id,
+                    change.node(),
+                    Phrases.change(change),
+                    ".*[ :]" + change.place().line());
+        }
+        for (String value :
+                changes.isEmpty() ? List.<String>of() : valuesOf(graph.operations(), evidence.key(), false)) {
+            nodes.stream()
+                    .filter(node -> changes.stream()
+                            .map(id -> (Event.Changed) graph.event(id))
+                            .noneMatch(change -> change.node().equals(node) && has(change.after(), value)))
+                    .forEach(node -> requireArrival(node, value));
+        }
+    }
+
+    /** Returns the values that transactions read or wrote. Only those that shrinking has renumbered can be told apart. */
+    private static List<String> valuesOf(List<TracedOperation> operations, Object key, boolean areRead) {
+        return operations.stream()
+                .flatMap(each -> each.operation().action() instanceof Txn(var steps) ? steps.stream() : Stream.empty())
+                .filter(step -> step.key().equals(key) && step.isRead() == areRead)
+                .map(step -> String.valueOf(step.value()))
+                .filter(value -> value.matches("7\\d\\d"))
+                .toList();
+    }
+
+    /** Returns the nodes' changes to the entries for a key, such as {@code store[5]}, that end with a returned value. */
+    private List<Integer> changesTo(Object key, List<String> nodes, List<String> returned) {
+        var changes = new TreeMap<Integer, Event.Changed>();
+        var latest = new HashMap<String, Event.Changed>();
+        for (int id = 0; id < graph.size(); id++) {
+            if (graph.event(id) instanceof Event.Changed change
+                    && nodes.contains(change.node())
+                    && change.field().contains("[" + key + "]")) {
+                changes.put(id, change);
+                latest.put(change.node() + change.field(), change);
+            }
+        }
+        Set<String> fields = latest.values().stream()
+                .filter(change -> returned.stream().anyMatch(value -> has(change.after(), value)))
+                .map(Event.Changed::field)
+                .collect(Collectors.toSet());
+        changes.values().removeIf(change -> !fields.contains(change.field()));
+        return List.copyOf(changes.keySet());
+    }
+
+    private static boolean has(Object content, String value) {
+        return words(String.valueOf(content)).contains(value);
+    }
+
+    private void requireArrival(String node, String value) {
+        graph.messages().stream()
+                .filter(message -> message.dest().equals(node) && has(message.body(), value))
+                .flatMap(message -> message.deliveries().stream())
+                .map(TracedTask::start)
+                .min(Comparator.naturalOrder())
+                .ifPresent(id -> requireMarked(id, node, value, ".*" + value + " is not applied, (line |\\S+:)\\d+.*"));
+    }
+
+    private void requireMarked(int event, String node, String what, String notePattern) {
+        boolean hasRow = rows.stream()
+                .filter(row -> row.isMarked()
+                        && row.timeMs() == millis(event)
+                        && row.who().equals(node))
+                .anyMatch(row -> row.what().contains(what) && row.note().matches(notePattern));
+        assertTrue(
+                hasRow, () -> graph.event(event) + " has no marked row with its line\n" + String.join("\n", printed));
     }
 
     private void routineMessagesComeLast() {

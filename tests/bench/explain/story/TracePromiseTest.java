@@ -1,5 +1,6 @@
 package bench.explain.story;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
@@ -46,6 +47,7 @@ class TracePromiseTest {
     private static final Path ROOT = Path.of("");
     private static final Path MISTAKES = Path.of("tests", "bench", "explain", "nodes", "mistakes");
     private static final Catalog CATALOG = Catalog.read(ROOT);
+    private static final String FILLS_ITS_DISK = "8d";
 
     @TempDir
     private Path folder;
@@ -83,17 +85,27 @@ class TracePromiseTest {
     }
 
     static List<String> starters() {
-        return CATALOG.ids();
+        return CATALOG.ids().stream().filter(id -> !id.equals(FILLS_ITS_DISK)).toList();
     }
 
     @FullRun
     @ParameterizedTest(name = "{0}")
     @MethodSource("starters")
     void forAStarter(String id) throws SourceProblem {
+        TracePromise.assertKeptBy(explain(starter(id)).orElseThrow(() -> new AssertionError(id + " has no trace")));
+    }
+
+    @FullRun
+    @Test
+    void theStarterThatFillsItsDiskSaysWhyItHasNoTrace() throws SourceProblem {
+        CheckResult result = Checks.run(starter(FILLS_ITS_DISK).strict().until(StopRule.When.RUN_FAILS));
+        assertContains(result.obstacle().orElseThrow(), "does not trace a full disk");
+    }
+
+    private CheckRequest starter(String id) throws SourceProblem {
         Exercise exercise = CATALOG.find(id).orElseThrow();
         Path file = Setup.run(ROOT, folder).workspace().file(exercise);
-        CheckRequest request = request(file, exercise.options()).with(CheckRequest.Mode.EXERCISE);
-        explain(request).ifPresent(TracePromise::assertKeptBy);
+        return request(file, exercise.options()).with(CheckRequest.Mode.EXERCISE);
     }
 
     static List<Path> mistakes() throws IOException {
@@ -138,6 +150,18 @@ class TracePromiseTest {
                         "lastApplied = saved.lastIncludedIndex();",
                         "lastApplied = Math.max(lastApplied, saved.lastIncludedIndex());"));
         assertKeptAndShows(request, 7, "receives a copy of install_snapshot");
+    }
+
+    @Test
+    void whereReplicasKeepDifferentWrites() throws SourceProblem {
+        Path node = Path.of("tests", "bench", "explain", "nodes", "6b-no-tie-breaker.java");
+        String options = "--rate 5700 --time-limit 0.001 --key-count 2 --nemesis=";
+
+        Found found = explain(request(node, List.of(options.split(" "))).with(SeedChoice.only(2)))
+                .orElseThrow();
+
+        assertEquals("diverged", found.explanation().anomaly());
+        TracePromise.assertKeptBy(found);
     }
 
     /** The checker's evidence is only the send, and the diagnosis marks a poll of the final phase, ten seconds later. */
