@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.explain.Explanation;
-import bench.explain.ExplanationText;
 import bench.run.Limits;
 import bench.run.Stress;
 import bench.run.StressStyle;
@@ -232,9 +231,7 @@ class WorkloadCheckTest {
         Path file = Files.copy(Path.of("challenges/exercises/3c-broadcast.java"), folder.resolve("Mine.java"));
         WorkloadCheck plain = WorkloadCheck.of(file, Workloads.named("broadcast"));
         WorkloadCheck check = (stage.isEmpty() ? plain : plain.stage(stage)).options(options);
-        Explanation explanation = assertThrows(WorkloadFailure.class, () -> run(check))
-                .explanation()
-                .orElseThrow();
+        WorkloadFailure failure = assertThrows(WorkloadFailure.class, () -> run(check));
 
         String line = "check " + (stage.isEmpty() ? "-w broadcast" : stage) + " " + options;
         var words = new ArrayList<>(List.of(line.split(" ")));
@@ -242,8 +239,8 @@ class WorkloadCheckTest {
         Check command = Check.run(words.toArray(String[]::new));
 
         assertEquals(ExitCodes.FAIL, command.exit());
-        String expected = String.join("\n", ExplanationText.of(explanation)).split("Replay: ")[0];
-        assertTrue(command.out().contains(expected), () -> expected + command.out());
+        String expected = failure.getMessage().split("Replay: ")[0];
+        assertTrue(expected.contains("Why: ") && command.out().contains(expected), () -> expected + command.out());
     }
 
     @Test

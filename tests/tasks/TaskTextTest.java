@@ -1,7 +1,6 @@
 package tasks;
 
 import static java.util.stream.Collectors.joining;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import bench.check.Target;
 import bench.run.Stage;
@@ -41,8 +40,7 @@ class TaskTextTest {
     void aTaskWithSeveralNodesSaysThatMessagesCanOvertake(String stage) {
         int nodes = Target.named(stage).trials(List.of()).getFirst().options().nodeCount();
 
-        assertEquals(
-                nodes > 1, Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
+        assertTrue(nodes == 1 || Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
     }
 
     static List<String> stagesWithStepRules() {

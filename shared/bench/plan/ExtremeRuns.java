@@ -13,6 +13,7 @@ import bench.task.Conditions;
 import bench.workload.Client;
 import java.util.ArrayList;
 import java.util.List;
+import sim.fault.Fault;
 
 /** The rows that take a task's {@link Conditions} to their bounds, which drawn runs seldom reach. */
 record ExtremeRuns(Conditions conditions, Trial official) {
@@ -35,7 +36,7 @@ record ExtremeRuns(Conditions conditions, Trial official) {
             // With so few requests, no later one sends again what a node has given up on.
             rows.add(new Row(LONG_PARTITION, 351, 3 * seeds - 2, 0, SHORT_RUN, longPartition(0.2)));
         }
-        if (conditions.longestDelay().isPositive()) {
+        if (conditions.faults().contains(Fault.CONTENTION)) {
             long millis = Math.round(official.options().latencyMillis())
                     + conditions.longestDelay().toMillis();
             String constant = "--latency " + millis;

@@ -14,6 +14,9 @@ import java.util.function.LongFunction;
 
 /** Selects a request's runs from its stage's table. More seeds, faults or limits never remove a run. */
 public final class Planner {
+    /** A drawn rate and a drawn time limit have two digits each. */
+    private static final double ROUNDING = 1.1;
+
     private final PlanRequest request;
     private final List<Row> table;
 
@@ -99,13 +102,20 @@ public final class Planner {
                 .map(row -> new RunSeries(row, true, seeds, _ -> trial, _ -> request.options()));
     }
 
+    /** The options of a small run vary with those of an exercise, so any run that is as small counts as one. */
     private boolean makes(Row row, long seed) {
         if (seed < row.firstSeed() || seed >= row.nextSeed()) {
             return false;
         }
         RunOptions ofRow = row.shape().options(seed, RunOptions.NONE, trials(RunOptions.NONE));
-        RunOptions given = row.kind().takesOptions() ? request.options().without(ofRow) : RunOptions.NONE;
-        return row.shape().options(seed, given, trials(given)).isSameAs(request.options());
+        return row.kind() == RunKind.SMALL
+                ? operations(request.options()) <= ROUNDING * operations(ofRow)
+                : ofRow.isSameAs(request.options());
+    }
+
+    private double operations(RunOptions given) {
+        Options run = trials(given).getFirst().options();
+        return run.rate() * run.timeLimit().toNanos() / 1e9;
     }
 
     private List<RunSeries> series(Row row, RunOptions given, boolean isMain) {

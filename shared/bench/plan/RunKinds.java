@@ -116,10 +116,11 @@ public final class RunKinds {
     public static List<Row> of(Stage stage) {
         Optional<StageDefinition> definition = Stages.find(stage.id());
         Optional<Tuning> tuning = definition.flatMap(_ -> tuning(stage.id()));
+        boolean mayDelay = definition.filter(task -> task.conditions().longestDelay().isPositive()).isPresent();
         var rows = new ArrayList<Row>();
         // A program gets one short run in place of the many small ones, which take too long in real time.
         rows.add(new Row(SMALL, 99, 0, 1, SHORT_RUN, "--time-limit 2"));
-        rows.add(new Row(TARGETED, 100, 1, 0, SERVICE, RunKinds::serviceRun));
+        rows.add(new Row(TARGETED, 100, 1, 0, SERVICE, (_, given, official) -> serviceRun(given, official.getFirst(), mayDelay)));
         rows.add(new Row(SMALL, 1, SMALL_RUNS, 0, SAFETY, DrawnRuns.small(SMALL_RUNS)));
         if (tuning.isPresent()) {
             Conditions conditions = definition.get().conditions();
@@ -198,8 +199,8 @@ public final class RunKinds {
      * A request that never succeeds is often retried without a pause. With a latency, such a loop makes hundreds of
      * turns before the run ends, and not tens of thousands. An official run confirms the finding without that latency.
      */
-    private static RunOptions serviceRun(long seed, RunOptions given, List<Trial> official) {
+    private static RunOptions serviceRun(RunOptions given, Trial official, boolean mayDelay) {
         RunOptions options = given.with("--rate 20 --time-limit 2 --nemesis=");
-        return official.getFirst().options().latencyMillis() > 0 ? options : options.with("--latency 10");
+        return mayDelay && official.options().latencyMillis() == 0 ? options.with("--latency 10") : options;
     }
 }

@@ -78,15 +78,9 @@ public record RunOptions(List<Option> options) {
         return new RunOptions(List.copyOf(merged));
     }
 
-    /** Returns these options without any that has the name of one of the others. */
-    public RunOptions without(RunOptions others) {
-        return new RunOptions(
-                options.stream().filter(option -> !others.has(option.name())).toList());
-    }
-
     /** Whether both have the same values, in whatever order and spelling. */
     public boolean isSameAs(RunOptions others) {
-        return without(others).isEmpty()
+        return options.size() == others.options.size()
                 && others.options.stream()
                         .allMatch(option -> value(option.name()).equals(Optional.of(option.value())));
     }

@@ -66,6 +66,11 @@ public record Conditions(
         return with(EnumSet.of(Fault.CONTENTION), longestPartition, Fault.MAX_CONTENTION_DELAY);
     }
 
+    /** Allows a short latency, with which an endless loop through a store takes fewer turns to show. */
+    Conditions withShortDelays() {
+        return with(EnumSet.noneOf(Fault.class), longestPartition, Duration.ofMillis(10));
+    }
+
     Conditions withCrashes() {
         return with(EnumSet.of(Fault.CRASH, Fault.POWER_LOSS), longestPartition, longestDelay);
     }
@@ -80,7 +85,7 @@ public record Conditions(
         return (run.nodeCount() == official.nodeCount() || isStress())
                 && faults.containsAll(run.faults())
                 && (!run.partition() || longestPartitionOf(run).compareTo(longestPartition) <= 0)
-                && delayMillis(run, official) <= longestDelay.toMillis()
+                && (delayMillis(run, official) <= longestDelay.toMillis() || isStress())
                 && run.concurrency() <= clientsPerNode * run.nodeCount()
                 && run.timeLimit().compareTo(longestLoad) <= 0;
     }
@@ -142,15 +147,14 @@ public record Conditions(
     }
 
     private String delays(Options official) {
-        boolean hasPeers = official.nodeCount() > 1;
         if (longestDelay.isZero()) {
-            return hasPeers ? "A message can overtake an earlier one between the same two nodes." : "";
+            return "";
         }
         long roundTripMillis = 2 * (longestDelay.toMillis() + Math.round(official.latencyMillis()));
         return ("A message %s can be up to %d ms late, and later ones can overtake it. So a round trip can take %d ms."
                         + " In a few runs with few requests, every message is that late.")
                 .formatted(
-                        hasPeers ? "between nodes, or to or from a store," : "to or from a store",
+                        official.nodeCount() > 1 ? "between nodes, or to or from a store," : "to or from a store",
                         longestDelay.toMillis(),
                         roundTripMillis);
     }
@@ -169,7 +173,7 @@ public record Conditions(
     private String end() {
         return switch (ending) {
             case NOTHING -> "";
-            case RECOVERY -> "Without faults, and so during any final reads, a message takes up to 20 ms on average.";
+            case RECOVERY -> "Without faults, and so during any final reads, a message takes up to 20 ms on average, and can still overtake an earlier one.";
             case FINAL_READS ->
                 "After the last request, " + (faults.contains(Fault.PARTITION) ? "the network heals and " : "")
                         + "ten quiet seconds pass. Then all clients make their final reads at once"

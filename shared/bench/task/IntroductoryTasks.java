@@ -16,7 +16,7 @@ public final class IntroductoryTasks {
 
     public static final Conditions UNIQUE_IDS_CONDITIONS = Conditions.calm(
                     85, Overlap.FAILS, Duration.ofSeconds(165), Ending.NOTHING)
-            .withPartitions();
+            .withPartitions().withShortDelays();
 
     public static final List<Rule> ECHO = List.of(
             fails("Every request must get a reply. A client waits five seconds for it.", "unanswered"),

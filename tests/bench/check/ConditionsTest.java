@@ -55,9 +55,15 @@ class ConditionsTest {
 
         for (Plan plan : List.of(simulated, simulated.drawnRuns(1), plan(stage, false))) {
             for (Trial run : runs(plan)) {
-                assertTrue(definition.conditions().allow(run.options(), official), run.options()::toString);
+                Options options = plan.request().isSimulated() ? run.options() : withoutJitter(run.options());
+                assertTrue(definition.conditions().allow(options, official), options::toString);
             }
         }
+    }
+
+    /** A program's runs may add up to 10 ms, as docs/other-languages.adoc says. */
+    private static Options withoutJitter(Options run) {
+        return run.latencyMillis() <= 5 ? run.delayedBy(0, run.latencyDist()) : run;
     }
 
     @ParameterizedTest
@@ -126,10 +132,10 @@ class ConditionsTest {
     /** The partition ends only when the clients have stopped waiting, so a silent node makes it longest. */
     @Test
     void theLongPartitionsOfASilentNodeStayWithinTheBound() throws SourceProblem {
-        Target solution = Target.named("challenges/4.java");
+        Target solution = Target.named("challenges/3c.java");
         String silent = NodeSource.read(solution.file())
                 .text()
-                .replace("return new AddOk();", "sleep(Duration.ofDays(1)); return new AddOk();");
+                .replace("return new BroadcastOk();", "sleep(java.time.Duration.ofDays(1)); return new BroadcastOk();");
         Subject subject = Subject.simulated(solution, new NodeSource(solution.file(), silent));
 
         List<Long> seconds = Plan.of(CheckRequest.of(subject, List.of())).batches().stream()
