@@ -20,7 +20,8 @@ public final class Json {
     public static final JsonMapper MAPPER = JsonSettings.newMapper();
 
     private static final ClassValue<ObjectReader> READERS = readers(MAPPER);
-    private static final ClassValue<ObjectWriter> WRITERS = new ClassCache<>(MAPPER::writerFor);
+    private static final ClassValue<ObjectWriter> WRITERS =
+            new ClassCache<>(record -> new MessageWriter(MAPPER.writerFor(record)));
 
     private Json() {}
 

@@ -2,10 +2,11 @@
 //SOURCES Bodies.java ClassCache.java Condition.java Disk.java Dispatcher.java Driver.java EmptyOptionals.java
 //SOURCES ErrorReply.java FailureReports.java FileStorage.java FinalFields.java HiddenFields.java Invariants.java
 //SOURCES Json.java JsonSettings.java KernelObserver.java LineReader.java Loop.java Message.java MessageTypes.java
-//SOURCES Misfit.java MonotonicClock.java Mutex.java Node.java NodeContext.java Notice.java NullComponent.java
-//SOURCES ObservedMapper.java Observers.java OpenRequests.java OtherThreads.java Parallel.java RealTimeLoop.java
-//SOURCES RecordCreation.java Remedies.java Request.java RequestLimits.java ResettableTimer.java RoundTrips.java
-//SOURCES RpcError.java SimulatorHints.java Stdio.java Storage.java TimerPurpose.java TimerTask.java Timers.java
+//SOURCES MessageWriter.java Misfit.java MonotonicClock.java Mutex.java Node.java NodeContext.java Notice.java
+//SOURCES NullComponent.java ObservedMapper.java Observers.java OpenRequests.java OtherThreads.java Parallel.java
+//SOURCES RealTimeLoop.java RecordCreation.java Remedies.java Request.java RequestLimits.java ResettableTimer.java
+//SOURCES RoundTrips.java RpcError.java SimulatorHints.java Stdio.java Storage.java TimerPurpose.java TimerTask.java
+//SOURCES Timers.java
 
 /**
  * The kernel, on which every solution stands. Start with {@link node.Node}.
@@ -40,7 +41,7 @@
  * <ul>
  *   <li>Records as messages: {@code Bodies}, {@code MessageTypes}, {@code ErrorReply} and {@code ClassCache}.
  *   <li>Jackson's configuration: {@code JsonSettings}, {@code RecordCreation}, {@code EmptyOptionals},
- *       {@code FinalFields} and {@code HiddenFields}.
+ *       {@code FinalFields}, {@code HiddenFields} and {@code MessageWriter}.
  *   <li>Malformed messages: {@code Misfit}, {@code NullComponent}, {@code Remedies} and {@code RequestLimits}.
  *   <li>What the judge sees when it explains a failure: {@code KernelObserver}, {@code Observers} and
  *       {@code ObservedMapper}.
