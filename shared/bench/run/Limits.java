@@ -16,7 +16,7 @@ import java.util.Locale;
 public record Limits(Double serverMessagesPerOp, Double medianMillis, Double maxMillis) {
     public static final Limits NONE = new Limits(null, null, null);
 
-    private static final double FAR = 4;
+    static final double FAR = 4;
 
     public static final String TOO_MANY_MESSAGES = "too many messages";
     public static final String TOO_SLOW = "too slow";

@@ -95,7 +95,9 @@ public final class Opinions {
                 ? run.workload().checker(options)
                 : run.workload().checker(options, faults);
         History<A> history = run.history();
-        var judged = new Opinions(run, checker.check(history), new OperationCounts(history));
+        // The beginning of a run would understate the latencies, because the slow values have not arrived yet.
+        Findings findings = run.endedOverBudget() ? Findings.of(List.of(), null) : checker.check(history);
+        var judged = new Opinions(run, findings, new OperationCounts(history));
         return new Outcome(seed, history, judged.opinion(), judged.stats(), run.log(), Optional.empty(), faults);
     }
 
@@ -117,6 +119,9 @@ public final class Opinions {
         boolean nodesWorked = anomalies.isEmpty() && !run.wasCutShort(); // Otherwise no progress is to be expected.
         if (!run.wasCutShort()) {
             anomalies.addAll(findings.anomalies());
+        }
+        if (run.endedOverBudget()) {
+            anomalies.add(MessageBudget.anomaly(stats(), trial.limits()));
         }
         run.engine()
                 .incidents()

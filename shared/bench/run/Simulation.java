@@ -61,6 +61,17 @@ public final class Simulation {
             long seed,
             Trace trace,
             Consumer<Loop> beforeItBegins) {
+        return run(nodes, workload, trial, seed, trace, beforeItBegins, MessageBudget.UNLIMITED);
+    }
+
+    static <A> Outcome run(
+            Supplier<? extends Node> nodes,
+            Workload<A> workload,
+            Trial trial,
+            long seed,
+            Trace trace,
+            Consumer<Loop> beforeItBegins,
+            MessageBudget budget) {
         Recorder recorder = trace == null ? Recorder.NONE : trace;
         return OutOfMemory.guard(seed, workload, trial, () -> {
                     if (trial.schedule().isPresent()) {
@@ -71,6 +82,7 @@ public final class Simulation {
                     var engine = Engines.seeded(nodes, trial, seed, recorder);
                     beforeItBegins.accept(engine.loop());
                     var run = new WorkloadRun<>(engine, workload, trial);
+                    run.stayWithin(budget);
                     Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
                     return Optional.of(Opinions.outcome(seed, run));
                 })
@@ -109,8 +121,13 @@ public final class Simulation {
      * that they do not agree just because one JVM has one identity hash for each constant of an enum.
      */
     public static <A> Outcome runTwice(Nodes nodes, Workload<A> workload, Trial trial, long seed) {
-        var once = run(nodes, workload, trial, seed);
-        var again = once.hasNodeFailure() ? once : run(nodes.reloader().get(), workload, trial, seed);
+        return runTwice(nodes, workload, trial, seed, MessageBudget.UNLIMITED);
+    }
+
+    static <A> Outcome runTwice(Nodes nodes, Workload<A> workload, Trial trial, long seed, MessageBudget budget) {
+        var once = run(nodes, workload, trial, seed, null, _ -> {}, budget);
+        boolean isCutShort = once.hasNodeFailure() || MessageBudget.stopped(once);
+        var again = isCutShort ? once : run(nodes.reloader().get(), workload, trial, seed, null, _ -> {}, budget);
         boolean isOverfull = OutOfMemory.ended(again); // there was no room for two: that is no difference between them
         var difference = isOverfull ? Optional.<String>empty() : difference(once, again);
         if (isOverfull && once.verdict() != Verdict.FAIL) once = again;

@@ -14,6 +14,9 @@ public sealed interface Symptom {
     /** A node was not ready in time, or missed a limit on a figure. All figures depend on the machine's speed. */
     record Late() implements Symptom {}
 
+    /** The nodes spent the run's {@link MessageBudget}, so the run was stopped. */
+    record OverBudget() implements Symptom {}
+
     /** A node's files outgrew the quota. */
     record FullDisk() implements Symptom {}
 

@@ -52,6 +52,7 @@ final class WorkloadRun<A> {
     private long mainPhaseStartNanos;
     private List<String> remarks = List.of();
     private Optional<DoubleSupplier> waitFactor = Optional.empty();
+    private MessageBudget budget = MessageBudget.UNLIMITED;
     private boolean isComplete;
 
     WorkloadRun(Engine engine, Workload<A> workload, Trial trial) {
@@ -88,6 +89,16 @@ final class WorkloadRun<A> {
     /** Multiplies the quiet period, and the time for the final operations, by a factor that may change meanwhile. */
     void lengthenFinalWait(DoubleSupplier factor) {
         waitFactor = Optional.of(factor);
+    }
+
+    /** Stops the run when its nodes have spent this budget. */
+    void stayWithin(MessageBudget newBudget) {
+        budget = newBudget;
+        budget.enforceIn(engine);
+    }
+
+    boolean endedOverBudget() {
+        return !isComplete && budget.isSpentIn(engine);
     }
 
     /** Runs all phases, as one task of the engine's loop. The main phase is usually {@link #runOperations}. */
@@ -242,9 +253,9 @@ final class WorkloadRun<A> {
         return dispatcher;
     }
 
-    /** Whether a node's failure ended the run before the clients had their last replies. */
+    /** Whether a node's failure or the budget ended the run before the clients had their last replies. */
     boolean wasCutShort() {
-        return !isComplete && (engine.incidents().hasFailures() || violation().isPresent());
+        return !isComplete && (engine.incidents().hasFailures() || violation().isPresent() || endedOverBudget());
     }
 
     boolean isComplete() {
