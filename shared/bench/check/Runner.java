@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.run.MessageBudget;
 import bench.run.Outcome;
 import bench.run.Trial;
 import java.util.Optional;
@@ -18,6 +19,11 @@ public interface Runner {
     /** @param whenUp may be called, more than once, after the nodes have started */
     default Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode, Runnable whenUp) {
         return run(trial, seed, inspectsNode);
+    }
+
+    /** Returns a runner that may stop a run when it has spent the budget. By default, runs stay whole. */
+    default Runner within(MessageBudget budget) {
+        return this;
     }
 
     /** Makes a run again that load has left undecided, with a final wait that makes up for any load. */

@@ -4,6 +4,7 @@ import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
+import bench.run.MessageBudget;
 import bench.run.OperationCounts;
 import bench.run.Outcome;
 import bench.run.Proof;
@@ -29,9 +30,13 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
     /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
     private Optional<Run> confirmed(long seed) {
         RunSeries series = batch.series();
-        Optional<Run> run = make(series.trial(seed), series.options(seed), seed)
-                .map(made -> ruled(
-                        made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
+        Optional<Run> unruled = make(series.trial(seed), series.options(seed), seed);
+        Optional<Run> overBudget = unruled.filter(this::looksFarOverLimits).flatMap(_ -> officialRunOverBudget());
+        if (overBudget.isPresent()) {
+            return overBudget;
+        }
+        Optional<Run> run = unruled.map(made ->
+                ruled(made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
         if (run.isEmpty() || run.get().outcome().anomalies().isEmpty()) {
             return run;
         }
@@ -42,6 +47,29 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
                         failsOfficially() ? found : found.with(found.outcome().withOnly(List.of())));
             default -> run;
         };
+    }
+
+    /** Only the first small run is asked. If it fails, the node has a bug that the small runs explain better. */
+    private boolean looksFarOverLimits(Run small) {
+        Trial official = request.trials().getFirst();
+        return batch.series().proof() == Proof.SERVICE
+                && !small.failed()
+                && !MessageBudget.of(official).equals(MessageBudget.UNLIMITED)
+                && official.limits().areFarExceeded(small.outcome());
+    }
+
+    /**
+     * Makes the first official run ahead of its turn, and returns it if its budget stopped it. The small runs of such a
+     * node cost several times as much, and cannot change the verdict.
+     */
+    private Optional<Run> officialRunOverBudget() {
+        return Plan.of(request).batches().stream()
+                .filter(planned -> planned.phase() == Phase.OFFICIAL_RUNS)
+                .findFirst()
+                .map(official -> new Batch(official.phase(), official.series(), official.seeds(), false))
+                .flatMap(official -> new SeedRun(request, official, turn, false, false)
+                        .run(official.seeds().getFirst()))
+                .filter(run -> MessageBudget.stopped(run.outcome()));
     }
 
     /** Returns the same seed with one client per node, if that fails too. */
@@ -69,7 +97,7 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
             turn.awaitIdleMachine();
         }
         Runnable whenUp = needsIdleMachine ? () -> {} : turn::nodesAreUp;
-        Runner runner = request.subject().runner();
+        Runner runner = request.subject().runner().within(budget(trial));
         Optional<Outcome> made =
                 isRepeat ? runner.repeat(trial, seed, inspectsNode) : runner.run(trial, seed, inspectsNode, whenUp);
         if (made.isEmpty()) {
@@ -94,6 +122,13 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
             }
         }
         return Optional.of(limited.with(outcome));
+    }
+
+    /** A request for exactly its trials wants their figures, and a kind of run that ignores the limits must go on. */
+    private MessageBudget budget(Trial trial) {
+        boolean needsWholeRun =
+                request.mode() == CheckRequest.Mode.OFFICIAL || batch.series().proof() != Proof.EVERYTHING;
+        return needsWholeRun ? MessageBudget.UNLIMITED : MessageBudget.of(trial);
     }
 
     /** A small or extra run is never vacuous, because it cannot pass a node anyway. */

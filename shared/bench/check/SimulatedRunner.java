@@ -1,7 +1,7 @@
 package bench.check;
 
+import bench.run.MessageBudget;
 import bench.run.Outcome;
-import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
@@ -11,10 +11,16 @@ import java.util.Optional;
 public record SimulatedRunner(NodeSource source, Nodes nodes) implements Runner {
     @Override
     public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
-        if (inspectsNode) {
-            return Optional.of(Simulation.runTwice(nodes, trial.workload(), trial, seed));
-        }
-        return Optional.of(Simulation.run(nodes, trial.workload(), trial, seed));
+        return simulate(trial, seed, inspectsNode, MessageBudget.UNLIMITED);
+    }
+
+    @Override
+    public Runner within(MessageBudget budget) {
+        return (trial, seed, inspectsNode) -> simulate(trial, seed, inspectsNode, budget);
+    }
+
+    private Optional<Outcome> simulate(Trial trial, long seed, boolean inspectsNode, MessageBudget budget) {
+        return Optional.of(inspectsNode ? budget.runTwice(nodes, trial, seed) : budget.run(nodes, trial, seed, null));
     }
 
     @Override

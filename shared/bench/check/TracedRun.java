@@ -1,5 +1,6 @@
 package bench.check;
 
+import bench.run.MessageBudget;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.source.SourceProblem;
@@ -22,7 +23,8 @@ public record TracedRun(Outcome outcome, Trace trace, boolean isFaithful) {
     }
 
     private static TracedRun repeat(Supplier<Node> nodes, Run judged, Trace trace) {
-        Outcome repeated = Simulation.run(nodes, judged.trial().workload(), judged.trial(), judged.seed(), trace);
+        Outcome repeated = MessageBudget.toRepeat(judged.trial(), judged.outcome())
+                .run(nodes, judged.trial(), judged.seed(), trace);
         // Only the judged run has the anomalies that come from the source, or from comparing two runs.
         if (isSameRun(judged.outcome(), repeated)) {
             return new TracedRun(repeated.withOnly(judged.outcome().anomalies()), trace, true);
