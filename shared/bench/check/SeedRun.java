@@ -11,6 +11,7 @@ import bench.run.Proof;
 import bench.run.Ruling;
 import bench.run.RunOptions;
 import bench.run.Strictness;
+import bench.run.Symptom;
 import bench.run.Trial;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ import java.util.Optional;
  * @param isRepeat whether load has left an earlier run of the seed undecided
  */
 record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSource, boolean isRepeat) {
+    /** At a latency of 10 ms, a loop of a read and a cas needs 40 s for the attempts that make it a suspect. */
+    private static final String TIME_TO_SHOW_A_LOOP = "--time-limit 40";
+
     Optional<Run> run(long seed) {
         return confirmed(seed).map(run -> request.isSimulated() ? run : BusyMachine.judge(run));
     }
@@ -43,8 +47,9 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         return switch (series.proof()) {
             case OVERLAP -> withoutOverlap(run.get()).or(() -> run);
             case SERVICE ->
-                run.map(found ->
-                        failsOfficially() ? found : found.with(found.outcome().withOnly(List.of())));
+                run.map(found -> floodsInLongerRun(found) || failsOfficially()
+                        ? found
+                        : found.with(found.outcome().withOnly(List.of())));
             default -> run;
         };
     }
@@ -78,6 +83,14 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         return make(request.trial(options), options, overlapping.seed())
                 .map(run -> ruled(run, Proof.SAFETY, Strictness.DEFAULT))
                 .filter(Run::failed);
+    }
+
+    /** An endless loop confirms the finding too. With the small run's latency, it takes a tenth of the messages. */
+    private boolean floodsInLongerRun(Run small) {
+        RunOptions longer = small.options().with(TIME_TO_SHOW_A_LOOP);
+        return make(request.trial(longer), longer, small.seed())
+                .filter(run -> run.outcome().anomalies().stream().anyMatch(Symptom::isFlood))
+                .isPresent();
     }
 
     /** The task allows a slow start, and refusing most requests. So an official run must confirm the finding. */
