@@ -22,8 +22,8 @@ public final class FloodOnset {
     /** A node that keeps up this rate will be stopped for flooding. */
     private final RateLimit<String> byNode = new RateLimit<>(1_000, 200_000_000);
 
-    /** A loop that awaits each reply is slower than that, but much faster than retries after a timeout. */
-    private final RateLimit<Repetition> byRepetition = new RateLimit<>(100, 500_000_000);
+    /** A loop that awaits each reply is slower than that, but faster than retries after a timeout. */
+    private final RateLimit<Repetition> byRepetition = new RateLimit<>(100, 5_000_000_000L);
 
     private final Set<Integer> unsuccessfulOperations;
     private final Map<String, Integer> operationByClient = new HashMap<>();

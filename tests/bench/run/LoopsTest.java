@@ -121,9 +121,15 @@ class LoopsTest {
 
     @Test
     void onlyALoopThatDoesNotEndIsTakenForTheOnsetOfAFlood() {
-        assertTrue(onset(FOR_EVER).orElseThrow().timeNanos()
+        assertTrue(onset(FOR_EVER, 1).orElseThrow().timeNanos()
                 < Duration.ofSeconds(1).toNanos());
-        assertEquals(Optional.empty(), onset(1));
+        assertEquals(Optional.empty(), onset(1, 1));
+    }
+
+    @Test
+    void aLoopOnASlowerNetworkHasAnOnsetToo() {
+        assertTrue(onset(FOR_EVER, 20).orElseThrow().timeNanos()
+                < Duration.ofSeconds(5).toNanos());
     }
 
     @Test
@@ -155,9 +161,9 @@ class LoopsTest {
                 .toList();
     }
 
-    private static Optional<Event> onset(int spinSeconds) {
+    private static Optional<Event> onset(int spinSeconds, int latencyMillis) {
         Trace trace = Trace.withoutLines(0);
-        Trial trial = Runs.trial("-w echo --node-count 1 --rate 5 --time-limit 1 --latency 1");
+        Trial trial = Runs.trial("-w echo --node-count 1 --rate 5 --time-limit 1 --latency " + latencyMillis);
         Outcome outcome = Runs.simulate(() -> new Spinner(node -> node.spin(spinSeconds)), trial, 1, trace);
         return trace.events().stream()
                 .filter(new FloodOnset(outcome.history())::observe)
