@@ -147,18 +147,18 @@ public final class Investigation {
     }
 
     private Found explainLimit(String subject, Failure failure, String replay) throws SourceProblem {
-        var trial = MissedLimit.trialToTrace(failure, replays);
-        var trace = Trace.withoutStates();
-        var outcome = replays.runProbed(trial, failure.seed(), trace);
+        var sample = TracedSample.of(failure, replays);
+        var trace = sample.trace();
+        var outcome = sample.outcome();
         var anomaly = failure.outcome().gravest();
-        if (trial.equals(failure.trial()) && !isAlike(failure.outcome(), outcome, anomaly.type())) {
+        if (sample.isWhole() && !isAlike(failure.outcome(), outcome, anomaly.type())) {
             throw new Unrepeatable();
         }
         var graph = EventGraph.of(outcome.history(), trace);
-        var limit = MissedLimit.of(failure, trial, graph);
+        var limit = sample.isWhole() ? MissedLimit.of(failure, graph) : MissedLimit.ofSample(failure, graph);
         var run = new FailedRun(anomaly, graph, Optional.empty());
         Finding ofLimit = Analyses.withIdentityComparison(graph, limit.finding());
-        Finding finding = Pitfalls.find(replays, trial, failure.seed(), graph, false)
+        Finding finding = Pitfalls.find(replays, sample.trial(), failure.seed(), graph, false)
                 .map(pitfall -> pitfall.before(ofLimit, true, graph))
                 .orElse(ofLimit);
         var diagnosis = diagnose(run, finding, Optional.empty(), "");

@@ -25,7 +25,7 @@ public final class WireInvestigation {
         var graph = EventGraph.of(failure.outcome().history(), trace);
         var run = new FailedRun(failure.outcome().gravest(), graph, Optional.empty());
         Optional<MissedLimit> limit = MissedLimit.isLimit(run.anomaly().type())
-                ? Optional.of(MissedLimit.of(failure, failure.trial(), graph))
+                ? Optional.of(MissedLimit.of(failure, graph))
                 : Optional.empty();
         var finding = limit.map(MissedLimit::finding).orElseGet(() -> Analyses.of(run));
         var overrun = limit.map(MissedLimit::overrun).orElse(null);

@@ -36,8 +36,7 @@ class MissedLimitTest {
 
     private record Run(Failure failure, Trace trace) {
         MissedLimit explain(Trace events) {
-            return MissedLimit.of(
-                    failure, failure.trial(), EventGraph.of(failure.outcome().history(), events));
+            return MissedLimit.of(failure, EventGraph.of(failure.outcome().history(), events));
         }
     }
 
@@ -91,12 +90,11 @@ class MissedLimitTest {
         Trial whole = trial("-w broadcast --node-count 25 --rate 300 --latency 100 --time-limit 3", FEW_MESSAGES);
         var failure = new Failure(whole, replays.run(whole, 1, null));
 
-        Trial shorter = MissedLimit.trialToTrace(failure, replays);
-        Trace trace = Trace.withoutStates();
-        var graph = EventGraph.of(replays.run(shorter, 1, trace).history(), trace);
-        MissedLimit limit = MissedLimit.of(failure, shorter, graph);
+        TracedSample sample = TracedSample.of(failure, replays);
+        var graph = EventGraph.of(sample.outcome().history(), sample.trace());
+        MissedLimit limit = MissedLimit.ofSample(failure, graph);
 
-        assertEquals(1, shorter.options().timeLimit().toSeconds());
+        assertTrue(graph.messages().size() < 41_000, () -> graph.messages().size() + " messages");
         assertTrue(limit.finding().statement().startsWith("In a shorter sample"), limit::toString);
         assertEquals(limit.overrun().measured(), sumOfCosts(limit), 1e-9, limit::toString);
     }

@@ -32,19 +32,22 @@ final class MessageCosts {
     private static final int MAX_ROWS = 5;
 
     private final EventGraph graph;
+    private final int operations;
     private final List<TracedMessage> all;
 
-    MessageCosts(EventGraph graph) {
+    /** @param operations how many client operations share the cost of the graph's messages */
+    MessageCosts(EventGraph graph, int operations) {
         this.graph = graph;
+        this.operations = Math.max(1, operations);
         this.all = graph.messages().stream()
                 .filter(TracedMessage::isBetweenServers)
                 .toList();
     }
 
     /** Returns a row for each of the most frequent types and one for the rest, so that the rows add up. */
-    List<Cost> byType(Map<String, Long> counts, long operations) {
+    List<Cost> byType(Map<String, Long> counts, long operationsOfRun) {
         List<Cost> costs = new ArrayList<>();
-        counts.forEach((type, count) -> costs.add(new Cost(type, (double) count / operations, lineOf(type))));
+        counts.forEach((type, count) -> costs.add(new Cost(type, (double) count / operationsOfRun, lineOf(type))));
         costs.sort(Comparator.comparingDouble(Cost::msgsPerOp).reversed().thenComparing(Cost::type));
         if (costs.size() > MAX_ROWS) {
             List<Cost> rest = costs.subList(MAX_ROWS - 1, costs.size());
@@ -143,6 +146,6 @@ final class MessageCosts {
     }
 
     private String perOperation(double count) {
-        return String.format(Locale.ROOT, "%.1f", count / graph.operations().size());
+        return String.format(Locale.ROOT, "%.1f", count / operations);
     }
 }
