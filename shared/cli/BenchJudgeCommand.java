@@ -36,6 +36,7 @@ import tools.measure.judge.Sheet;
         usageHelpAutoWidth = true)
 final class BenchJudgeCommand implements Callable<Integer> {
     private static final String LOOPS = "loops";
+    private static final String LEARNERS = "learners";
     private static final List<String> PARTS = Stream.concat(
                     Runs.STAGES.stream(), Stream.of("registers", "lists", "linearizability", "files", LOOPS))
             .toList();
@@ -49,7 +50,7 @@ final class BenchJudgeCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "PART",
             description = "Measure only these parts: 3c, 3d, 5c, 6c, registers, lists, linearizability, files, loops."
-                    + " A part can also be a history file of the workload kv.")
+                    + " With --baseline: learners, loops. A part can also be a history file of the workload kv.")
     private List<String> parts = PARTS;
 
     @Option(names = "--seeds", paramLabel = "N", description = "Number of seeds of 3c to simulate. Default: 1000.")
@@ -75,8 +76,8 @@ final class BenchJudgeCommand implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "COMMIT",
-            description = "Instead of the parts, compare the time and memory of whole check commands with those of this"
-                    + " Git commit.")
+            description = "Compare the time and memory of whole check commands with those of this Git commit."
+                    + " Without a part, it checks the solutions.")
     private String baseline;
 
     @Option(
@@ -89,8 +90,11 @@ final class BenchJudgeCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException, SourceProblem {
         UserError.unlessBetween("--runs", runs, 1, 99);
         if (baseline != null) {
-            CheckComparison.print(baseline, runs, spec.commandLine().getOut());
+            compareWithBaseline();
             return ExitCodes.PASS;
+        }
+        if (parts.contains(LEARNERS)) {
+            throw new UserError("the part learners compares with another commit. Add --baseline COMMIT");
         }
         for (var part : parts)
             if (!PARTS.contains(part) && !Files.isRegularFile(Path.of(part)))
@@ -111,6 +115,21 @@ final class BenchJudgeCommand implements Callable<Integer> {
         if (!here) return inAJvmOfItsOwn();
         measure(new Sheet(spec.commandLine().getOut(), seconds));
         return ExitCodes.PASS;
+    }
+
+    private void compareWithBaseline() throws IOException, InterruptedException {
+        var comparison = CheckComparison.with(baseline, runs, spec.commandLine().getOut());
+        boolean namesLearners = parts.contains(LEARNERS);
+        boolean namesLoops = parts.contains(LOOPS) && !parts.equals(PARTS);
+        if (namesLearners) {
+            comparison.printLearners();
+        }
+        if (namesLoops) {
+            comparison.printLoops();
+        }
+        if (!namesLearners && !namesLoops) {
+            comparison.printSolutions();
+        }
     }
 
     private void measure(Sheet sheet) throws IOException, SourceProblem {

@@ -2,6 +2,7 @@ package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -39,6 +40,11 @@ final class BenchJudgeTest {
     void loopsBesideAnotherPart() {
         Check.run("bench-judge", "loops", "lists", "--runs=1", "--operations=1000", "--seconds=0")
                 .passesWith("3c: the starter", "1.00", "4: retries a cas of an old value", "lists, 1,000");
+    }
+
+    @Test
+    void learnersNeedABaseline() {
+        assertContains(Check.run("bench-judge", "learners").err(), "Add --baseline COMMIT");
     }
 
     @Test
