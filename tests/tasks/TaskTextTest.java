@@ -40,7 +40,8 @@ class TaskTextTest {
     void aTaskWithSeveralNodesSaysThatMessagesCanOvertake(String stage) {
         int nodes = Target.named(stage).trials(List.of()).getFirst().options().nodeCount();
 
-        assertTrue(nodes == 1 || Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
+        assertTrue(
+                nodes == 1 || Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
     }
 
     static List<String> stagesWithStepRules() {

@@ -4,14 +4,17 @@ import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
+import bench.plan.Mode;
 import bench.plan.Phase;
 import bench.plan.RunSeries;
+import bench.run.MessageBudget;
 import bench.run.OperationCounts;
 import bench.run.Outcome;
 import bench.run.Proof;
 import bench.run.Ruling;
 import bench.run.RunOptions;
 import bench.run.Strictness;
+import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
 import java.util.ArrayList;
@@ -25,6 +28,9 @@ import java.util.Optional;
  * @param isRepeat whether load has left an earlier run of the seed undecided
  */
 record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSource, boolean isRepeat) {
+    /** At a latency of 10 ms, a loop of a read and a cas needs 40 s for the attempts that make it a suspect. */
+    private static final String TIME_TO_SHOW_A_LOOP = "--time-limit 40";
+
     Optional<Run> run(long seed) {
         return confirmed(seed).map(run -> request.isSimulated() ? run : BusyMachine.judge(run));
     }
@@ -32,19 +38,47 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
     /** Makes a seed's run. If its kind proves a finding only together with a second run, makes that too. */
     private Optional<Run> confirmed(long seed) {
         RunSeries series = batch.series();
-        Optional<Run> run = make(series.trial(seed), series.options(seed), seed)
-                .map(made -> ruled(
-                        made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
+        Optional<Run> unruled = make(series.trial(seed), series.options(seed), seed);
+        Optional<Run> overBudget = unruled.filter(this::looksFarOverLimits).flatMap(_ -> officialRunOverBudget());
+        if (overBudget.isPresent()) {
+            return overBudget;
+        }
+        Optional<Run> run = unruled.map(made ->
+                ruled(made, series.proof(), series.prefersViolations() ? Strictness.DEFAULT : request.strictness()));
         if (run.isEmpty() || run.get().outcome().anomalies().isEmpty()) {
             return run;
         }
         return switch (series.proof()) {
             case OVERLAP -> withoutOverlap(run.get()).or(() -> run);
             case SERVICE ->
-                run.map(found ->
-                        failsOfficially() ? found : found.with(found.outcome().withOnly(List.of())));
+                run.map(found -> floodsInLongerRun(found) || failsOfficially()
+                        ? found
+                        : found.with(found.outcome().withOnly(List.of())));
             default -> run;
         };
+    }
+
+    /** Only the first small run is asked. If it fails, the node has a bug that the small runs explain better. */
+    private boolean looksFarOverLimits(Run small) {
+        Trial official = request.trials().getFirst();
+        return batch.series().proof() == Proof.SERVICE
+                && !small.failed()
+                && !MessageBudget.of(official).equals(MessageBudget.UNLIMITED)
+                && official.limits().areFarExceeded(small.outcome());
+    }
+
+    /**
+     * Makes the first official run ahead of its turn, and returns it if its budget stopped it. The small runs of such a
+     * node cost several times as much, and cannot change the verdict.
+     */
+    private Optional<Run> officialRunOverBudget() {
+        return Plan.of(request).batches().stream()
+                .filter(planned -> planned.phase() == Phase.OFFICIAL_RUNS)
+                .findFirst()
+                .map(official -> new Batch(official.phase(), official.series(), official.seeds(), false))
+                .flatMap(official -> new SeedRun(request, official, turn, false, false)
+                        .run(official.seeds().getFirst()))
+                .filter(run -> MessageBudget.stopped(run.outcome()));
     }
 
     /** Returns the same seed with one client per node, if that fails too. */
@@ -53,6 +87,14 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         return make(lenientTrial(options), options, overlapping.seed())
                 .map(run -> ruled(run, Proof.SAFETY, Strictness.DEFAULT))
                 .filter(Run::failed);
+    }
+
+    /** An endless loop confirms the finding too. With the small run's latency, it takes a tenth of the messages. */
+    private boolean floodsInLongerRun(Run small) {
+        RunOptions longer = small.options().with(TIME_TO_SHOW_A_LOOP);
+        return make(lenientTrial(longer), longer, small.seed())
+                .filter(run -> run.outcome().anomalies().stream().anyMatch(Symptom::isFlood))
+                .isPresent();
     }
 
     /** The task allows a slow start, and refusing most requests. So an official run must confirm the finding. */
@@ -76,7 +118,7 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
             turn.awaitIdleMachine();
         }
         Runnable whenUp = needsIdleMachine ? () -> {} : turn::nodesAreUp;
-        Runner runner = request.subject().runner();
+        Runner runner = request.subject().runner().within(budget(trial));
         Optional<Outcome> made =
                 isRepeat ? runner.repeat(trial, seed, inspectsNode) : runner.run(trial, seed, inspectsNode, whenUp);
         if (made.isEmpty()) {
@@ -102,6 +144,13 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
             }
         }
         return Optional.of(limited.with(outcome));
+    }
+
+    /** A request for exactly its trials wants their figures, and a kind of run that ignores the limits must go on. */
+    private MessageBudget budget(Trial trial) {
+        boolean needsWholeRun =
+                request.mode() == Mode.OFFICIAL || batch.series().proof() != Proof.EVERYTHING;
+        return needsWholeRun ? MessageBudget.UNLIMITED : MessageBudget.of(trial);
     }
 
     /** Beside the official and stress runs, none is vacuous, because it cannot pass a node anyway. */

@@ -116,11 +116,19 @@ public final class RunKinds {
     public static List<Row> of(Stage stage) {
         Optional<StageDefinition> definition = Stages.find(stage.id());
         Optional<Tuning> tuning = definition.flatMap(_ -> tuning(stage.id()));
-        boolean mayDelay = definition.filter(task -> task.conditions().longestDelay().isPositive()).isPresent();
+        boolean mayDelay = definition
+                .filter(task -> task.conditions().longestDelay().isPositive())
+                .isPresent();
         var rows = new ArrayList<Row>();
         // A program gets one short run in place of the many small ones, which take too long in real time.
         rows.add(new Row(SMALL, 99, 0, 1, SHORT_RUN, "--time-limit 2"));
-        rows.add(new Row(TARGETED, 100, 1, 0, SERVICE, (_, given, official) -> serviceRun(given, official.getFirst(), mayDelay)));
+        rows.add(new Row(
+                TARGETED,
+                100,
+                1,
+                0,
+                SERVICE,
+                (_, given, official) -> serviceRun(given, official.getFirst(), mayDelay)));
         rows.add(new Row(SMALL, 1, SMALL_RUNS, 0, SAFETY, DrawnRuns.small(SMALL_RUNS)));
         if (tuning.isPresent()) {
             Conditions conditions = definition.get().conditions();

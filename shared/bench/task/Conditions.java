@@ -173,7 +173,9 @@ public record Conditions(
     private String end() {
         return switch (ending) {
             case NOTHING -> "";
-            case RECOVERY -> "Without faults, and so during any final reads, a message takes up to 20 ms on average, and can still overtake an earlier one.";
+            case RECOVERY ->
+                "Without faults, and so during any final reads, a message takes up to 20 ms on average, and can still"
+                        + " overtake an earlier one.";
             case FINAL_READS ->
                 "After the last request, " + (faults.contains(Fault.PARTITION) ? "the network heals and " : "")
                         + "ten quiet seconds pass. Then all clients make their final reads at once"
