@@ -1,6 +1,7 @@
 package tasks;
 
 import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.Target;
 import bench.run.Stage;
