@@ -64,11 +64,11 @@ class SpaceTimeTest {
         assertEquals(lane, number(picture.expectFirst(".label:contains(read counter)"), "x"), 10);
     }
 
-    /** The same field changes twice, and only the second change is wrong. */
+    /** Every write is marked, but only the two reads that differ are culprits. */
     @Test
     void onlyCulpritsAreHighlighted() {
         assertEquals(
-                List.of("store[5]: 701 → 702", "n1 replies [r 5 702]"),
+                List.of("n0 replies [r 5 701]", "n1 replies [r 5 702]"),
                 texts(report("6b-in-place"), "text.fault, tspan.fault"));
     }
 

@@ -15,7 +15,7 @@ public final class IntroductoryTasks {
             Conditions.calm(64, Overlap.WARNS, Duration.ofMinutes(10), Ending.NOTHING);
 
     public static final Conditions UNIQUE_IDS_CONDITIONS = Conditions.calm(
-                    85, Overlap.FAILS, Duration.ofSeconds(165), Ending.NOTHING)
+                    85, Overlap.FAILS, Duration.ofMinutes(3), Ending.NOTHING)
             .withPartitions()
             .withShortDelays();
 

@@ -243,7 +243,6 @@ public final class DataFlow {
             facts.advise(Advice.CONFLICTING_WRITES);
         }
         var why = new Why(run.graph(), facts);
-        var tests = new ArrayList<Step>();
         for (Witness.Missing side : sides) {
             if (!wasTurnedDown(memory, side, fields)) {
                 continue;
@@ -251,6 +250,7 @@ public final class DataFlow {
             var trail = new ForwardSlice(memory, side.value());
             var read = new BackwardSlice(memory, side.reply());
             List<Holding> holdings = trail.holdingsIn(read.author(), fields);
+            var tests = new ArrayList<Step>();
             if (holdings.isEmpty()) {
                 WhyNot whyNot = side.value().whyNot(run.graph(), facts).orElseThrow();
                 tests.addAll(whyNot.applied(trail.firstArrival(read).orElseThrow(), fields));
@@ -258,9 +258,9 @@ public final class DataFlow {
             } else if (lost.isEmpty()) {
                 tests.addAll(why.replaced(holdings.getLast().end(), side.value().toString()));
             }
-        }
-        if (lost.isEmpty()) {
-            why.compared(tests);
+            if (lost.isEmpty()) {
+                why.compared(tests); // at once, because the other node's operands have the same names
+            }
         }
         facts.withdrawBlame();
         return lost.isPresent();
