@@ -32,7 +32,7 @@ class StepRulesTest {
         check.failsWith("| commitUpTo(index);", "The steps that led there");
         assertContains(
                 unwrapped(check),
-                "✗ broken rule, seed 2 n",
+                "✗ broken rule, seed 2 of the stress runs n",
                 "Rule: a leader counts copies only for entries of its own term (chapter 8b). While handling"
                         + " append_entries_reply",
                 "advanceCommitIndex()",

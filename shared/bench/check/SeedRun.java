@@ -170,8 +170,8 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         if (!run.failed() || proven.verdict() == Verdict.FAIL) {
             return run.with(proven);
         }
-        String reason = "a correct node can show `%s` in one of the %s runs. A whole check judges that"
-                .formatted(run.outcome().gravest().type(), run.kind().adjective());
+        String reason = "it is " + run.kind().withArticle()
+                + ", in which a correct node can get the same result. Only a whole check can tell";
         return run.with(proven.vacuous(reason));
     }
 

@@ -40,7 +40,8 @@ public final class RunDescription {
     }
 
     static String load(Options run) {
-        return plain(run.rate()) + " operations/s for " + seconds(run.timeLimit());
+        return plain(run.rate()) + (run.rate() == 1 ? " operation" : " operations") + "/s for "
+                + seconds(run.timeLimit());
     }
 
     static String seconds(Duration duration) {

@@ -3,6 +3,7 @@ package bench.report;
 import bench.check.CheckResult;
 import bench.check.Run;
 import bench.plan.RunKind;
+import bench.run.Simulation;
 import bench.run.StageDefinition;
 import bench.run.Stages;
 import bench.task.Conditions;
@@ -30,6 +31,7 @@ public final class RunOrigin {
         Optional<StageDefinition> stage = result.request().stage().flatMap(found -> Stages.find(found.id()));
         return result.firstFailure()
                 .filter(run -> run.trial().schedule().isEmpty())
+                .filter(run -> !Simulation.isOfTheSource(run.outcome().gravest()))
                 .flatMap(run -> run.trial().stress().isPresent()
                         ? Optional.of(NOT_OFFICIAL + "seed " + run.seed() + " drew " + RunDescription.of(run.trial()))
                         : stage.flatMap(definition -> line(run, definition)));
@@ -52,7 +54,9 @@ public final class RunOrigin {
         String last = differences.removeLast();
         String list = differences.isEmpty() ? last : String.join(", ", differences) + ", and " + last;
         boolean isAllowed = stage.conditions().allow(run, official);
-        return Optional.of(NOT_OFFICIAL + list + (isAllowed ? ", which the task allows." : "."));
+        return Optional.of(NOT_OFFICIAL
+                + list
+                + (isAllowed ? ", which the task allows." : ", which goes beyond the stage's conditions."));
     }
 
     private static List<String> load(Options run, Options official) {

@@ -59,7 +59,7 @@ public final class BroadcastTasks {
             MANY_NODES,
             fails(
                     "The nodes send fewer than 30 server messages per operation. This limit and the next two apply"
-                            + " only without partitions.",
+                            + " only in the official run without partitions.",
                     "too many messages"),
             fails("The median stable latency is below 400 ms.", "too slow"),
             fails("The maximum stable latency is below 600 ms.", "too slow"));
@@ -68,7 +68,7 @@ public final class BroadcastTasks {
             MANY_NODES,
             fails(
                     "The nodes send fewer than 20 server messages per operation. This limit and the next two apply"
-                            + " only without partitions.",
+                            + " only in the official run without partitions.",
                     "too many messages"),
             fails("The median stable latency is below 1 s.", "too slow"),
             fails("The maximum stable latency is below 2 s.", "too slow"));

@@ -134,8 +134,9 @@ public record Conditions(
                 .formatted(clientsPerNode, inWords(longestLoad));
         return overlap == Overlap.FAILS
                 ? load
-                : load + " A violation that needs more than one client per node is a warning, which only `watch`, a"
-                        + " grade and `--strict` fail.";
+                : load
+                        + " A violation that needs more than one client per node is a warning, so it fails only with"
+                        + " `watch`, `--strict` or in a grade.";
     }
 
     private String partitions() {
@@ -150,13 +151,14 @@ public record Conditions(
         if (longestDelay.isZero()) {
             return "";
         }
-        long roundTripMillis = 2 * (longestDelay.toMillis() + Math.round(official.latencyMillis()));
-        return ("A message %s can be up to %d ms late, and later ones can overtake it. So a round trip can take %d ms."
-                        + " In a few runs with few requests, every message is that late.")
+        long usualMillis = Math.round(official.latencyMillis());
+        return ("A message %s can be up to %d ms late%s, and later ones can overtake it. So a round trip can take %d"
+                        + " ms. In a few runs with few requests, every message is that late.")
                 .formatted(
                         official.nodeCount() > 1 ? "between nodes, or to or from a store," : "to or from a store",
                         longestDelay.toMillis(),
-                        roundTripMillis);
+                        usualMillis > 0 ? ", on top of its usual " + usualMillis + " ms" : "",
+                        2 * (usualMillis + longestDelay.toMillis()));
     }
 
     private List<String> stressFaults() {

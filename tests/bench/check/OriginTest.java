@@ -59,9 +59,9 @@ class OriginTest {
                         + " up to 200 ms late, which the task allows.",
                 "4 | '' | 225 | 3 operations/s for 2 s, no partitions, and messages up to 200 ms late, which the task"
                         + " allows.",
-                "4 | --faults crash | 1 | the fault crash.",
+                "4 | --faults crash | 1 | the fault crash, which goes beyond",
                 "3c | --time-limit 100 --nemesis-interval 60 | 1 | 10 operations/s for 100 s, and partitions of up to"
-                        + " 100 s."
+                        + " 100 s, which goes beyond"
             })
     void aFailureSaysHowItsRunDiffersAndWhetherTheTaskAllowsThat(String stage, String options, long seed, String line) {
         CheckResult result = finding(Anomaly.fails("phantom", 1, ""), seed, stage, options);
@@ -76,6 +76,11 @@ class OriginTest {
         assertEquals(Verdict.FAIL, result.verdict());
         assertEquals(Optional.empty(), RunOrigin.line(result));
         assertEquals("", RunOrigin.afterSeed(result));
+    }
+
+    @Test
+    void aFlawOfTheSourceIsNotBlamedOnARun() {
+        assertEquals(Optional.empty(), RunOrigin.line(finding(Anomaly.fails("hazard", 1, ""), 201, "4", "")));
     }
 
     @Test
