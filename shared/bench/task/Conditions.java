@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import sim.fault.Fault;
 
@@ -83,6 +84,7 @@ public record Conditions(
     /** Whether a run with these options stays within the conditions, whatever its seed. */
     public boolean allow(Options run, Options official) {
         return (run.nodeCount() == official.nodeCount() || isStress())
+                && Objects.equals(run.diskQuotaKib(), official.diskQuotaKib())
                 && faults.containsAll(run.faults())
                 && (!run.partition() || longestPartitionOf(run).compareTo(longestPartition) <= 0)
                 && (delayMillis(run, official) <= longestDelay.toMillis() || isStress())

@@ -84,6 +84,13 @@ class OriginTest {
     }
 
     @Test
+    void theTaskIsNotQuotedForARunWithOtherGuarantees() {
+        assertEquals(
+                Optional.empty(),
+                RunOrigin.line(finding(Anomaly.fails("G0", 1, ""), 1, "6c", "--rate 5 --availability 0")));
+    }
+
+    @Test
     void theHeadlineNamesTheKindOfRun() {
         Check.line("check challenges/exercises/3c-broadcast.java").failsWith("✗ lost, seed 2 of the small runs");
     }
