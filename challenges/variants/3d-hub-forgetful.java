@@ -7,7 +7,6 @@
 
 // idea: Star with batching, without retries
 // source: a sketch of 3d.java
-// sweep: PERIOD is HUB_INTERVAL
 // run: 3d
 // caught for: lost
 // told: value \d+ was acknowledged to .*, but is missing from the last read

@@ -8,7 +8,6 @@
 
 // idea: Tree with fan-out 4
 // source: jepsen-io/maelstrom, doc/03-broadcast; many published answers
-// sweep: fanOut is FAN_OUT
 // passes: 3d
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 

@@ -9,7 +9,6 @@
 
 // idea: One key in seq-kv; gossip the largest value
 // source: folklore: a value that only grows can be gossiped
-// sweep: PERIOD is GOSSIP_INTERVAL
 // passes: 4
 // survives: partition, one-way, link, loss, reordering, spike, slow, pause, clock
 // run: 4 --faults crash --time-limit 2 --nemesis-interval 0.5

@@ -11,26 +11,14 @@
 // passes: 4
 // survives: partition, one-way, link, loss, duplication, reordering, service-timeout, spike, slow, pause, crash, clock
 
-import java.time.Duration;
-import java.time.Instant;
-
 /**
  * Runs the refresh of 4.java for each read, instead of in the background. A read then includes every acknowledged add,
  * but it waits for one write and for one read per node.
  */
 final class WriteThenReadNode extends CounterNode {
-    /** A read skips its refresh if the last one began less than this long ago. With 0, no read does. */
-    private static final Duration MAX_STALENESS = Duration.ofMillis(0);
-
-    private Instant lastRefresh = Instant.MIN;
-
     @Override
     long total() {
-        Instant start = now();
-        if (start.isBefore(lastRefresh) || !start.isBefore(lastRefresh.plus(MAX_STALENESS))) {
-            super.refresh();
-            lastRefresh = start;
-        }
+        super.refresh();
         return super.total();
     }
 

@@ -7,7 +7,6 @@
 
 // idea: Lamport offsets without a watermark
 // source: a first attempt at 5c-watermark.java
-// sweep: PERIOD is SYNC_INTERVAL
 // run: 5c --time-limit 5
 // caught for: int-poll-skip
 // seeds: 3

@@ -7,7 +7,6 @@
 
 // idea: Direct replication without forwarding
 // source: 6c.java, with a tempting mistake
-// sweep: MIN_INTERVAL is BATCH_INTERVAL
 // passes: 6c
 // survives: partition, one-way, link, loss, duplication, reordering, spike, slow, pause, clock
 // run: 6c --node-count 3 --consistency-models strong-session-causal --rate 200 --time-limit 8 --nemesis-interval 1

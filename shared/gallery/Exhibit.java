@@ -43,7 +43,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
     private static final int SEEDS_AT_MOST = 200;
 
     private static final Pattern HEADER = Pattern.compile(
-            "^// (run|caught for|noted|warned of|told|seeds|look-alike): (.+(\n// --.+)*)$", Pattern.MULTILINE);
+            "^// (run|caught for|noted|told|seeds|look-alike): (.+(\n// --.+)*)$", Pattern.MULTILINE);
 
     private static final Pattern COMMENT = Pattern.compile("/\\*\\*(.*?)\\*/", Pattern.DOTALL);
 
@@ -83,7 +83,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
         void take(String name, String value) {
             switch (name) {
                 case "caught for" -> claims.add(claim(value, Severity.FAILS));
-                case "noted", "warned of" -> claims.add(claim(value, Severity.WARNS));
+                case "noted" -> claims.add(claim(value, Severity.WARNS));
                 case "told" -> {
                     if (claims.isEmpty())
                         throw new IllegalArgumentException("it must follow the anomaly that it describes");

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
  * // passes: 4                         a run without a failure or a note, written as an {@link Exhibit}'s; there may be several
  * // survives: partition, loss         faults under which, one at a time, the stage's runs pass as well
  * // run: 4                            a run that shows what is wrong, and what that is, as an {@link Exhibit} tells it
- * // sweep: PERIOD is INTERVAL         another name under which {@code score --sweep} finds a constant
  * </pre>
  *
  * <p>To add a variant, put it in {@code challenges/variants} as {@code STAGE-IDEA.java}. It needs no registration. In

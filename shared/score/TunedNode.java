@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Copies a node's sources with one {@link Constant} changed. {@code score --sweep} and the chapters' knobs measure such
@@ -28,13 +27,10 @@ public final class TunedNode {
 
     private final Map<Path, String> sources = new LinkedHashMap<>();
     private final Map<String, Constant> constants = new LinkedHashMap<>();
-    private final SweepHeader header;
 
     /** Reads a node's file, and those that it names in {@code //SOURCES}. */
     public TunedNode(Path file) throws IOException {
-        Path own = file.toAbsolutePath().normalize();
-        read(own);
-        header = SweepHeader.of(sources.get(own));
+        read(file.toAbsolutePath().normalize());
     }
 
     private void read(Path file) throws IOException {
@@ -56,17 +52,8 @@ public final class TunedNode {
         return List.copyOf(constants.values());
     }
 
-    /** Finds a constant by its own name, or by another that the node's header gives it. */
     public Optional<Constant> constant(String name) {
-        return Optional.ofNullable(constants.get(name))
-                .or(() -> Optional.ofNullable(header.aliases().get(name)).map(constants::get));
-    }
-
-    /** Returns every name that {@link #constant} finds. */
-    public List<String> names() {
-        return Stream.concat(constants.keySet().stream(), header.aliases().keySet().stream())
-                .filter(name -> constant(name).isPresent())
-                .toList();
+        return Optional.ofNullable(constants.get(name));
     }
 
     /** Returns all of the node's code except this constant's value and the paths of its files. */
