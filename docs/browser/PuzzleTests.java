@@ -220,11 +220,9 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
     }
 
     private void askForHelp(Page page) throws Visitor.Wrong {
-        for (String staleLink : List.of("#play1-0.1.1", "#play2-SkipAMessage-0-old.1")) {
-            page.navigate(exhibition.address("index.html"));
-            page.navigate(exhibition.address("3c.html") + staleLink);
-            page.getByText("This puzzle has changed").waitFor();
-        }
+        page.navigate(exhibition.address("index.html"));
+        page.navigate(exhibition.address("3c.html") + "#play2-SkipAMessage-0-old.1");
+        page.getByText("This puzzle has changed").waitFor();
         page.navigate(page.url() + ".99");
         page.getByText("Move 1 of this link is not possible").waitFor();
         page.locator("button:text-is('Hint')").last().click();

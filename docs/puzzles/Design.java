@@ -1,8 +1,6 @@
 package puzzles;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** A node that the reader attacks, and what the page says about it. Each wrong design is a level. */
@@ -25,7 +23,6 @@ final class Design {
     String explanation = "";
     String spoiledExercise = "";
     Optional<String> level = Optional.empty();
-    private final Map<String, String> publishedChecksums = new HashMap<>();
 
     Design(Kind kind, String title, String file) {
         this.kind = kind;
@@ -49,22 +46,6 @@ final class Design {
     Design level(String name) {
         level = Optional.of(name);
         return this;
-    }
-
-    /**
-     * Keeps shared links working after a change to only the text of the moves, or to which positions win. Any further
-     * change ends that.
-     *
-     * @param published the checksum in the page's address before the change
-     * @param current the checksum after it
-     */
-    Design reworded(String published, String current) {
-        publishedChecksums.put(current, published);
-        return this;
-    }
-
-    String checksumInLinks(String current) {
-        return publishedChecksums.getOrDefault(current, current);
     }
 
     Design hint(String sentence) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -93,7 +92,7 @@ final class Game {
         return movesBegun;
     }
 
-    /** Plays the opening and the moves, and returns what {@code look} sees then. */
+    /** Plays the preparation and the moves, and returns what {@code look} sees then. */
     <T> T play(List<Move> moves, Function<Game, T> look) {
         var seen = new AtomicReference<T>();
         time.after(0, () -> {
@@ -119,15 +118,6 @@ final class Game {
         setup.callers.forEach(callers::connect);
         time.runFor(Duration.ZERO);
         setup.preparation.forEach(this::perform);
-        setup.budget.keySet().forEach(kind -> budget.put(kind, setup.opening.size()));
-        for (String part : setup.opening) {
-            Set<Move> possible = choices().keySet();
-            make(possible.stream()
-                    .filter(move -> move.toString().contains(part))
-                    .findFirst()
-                    .orElseThrow(
-                            () -> new IllegalStateException("the opening's \"" + part + "\" is none of " + possible)));
-        }
         budget.putAll(setup.budget);
         network.cut(setup.cutLink);
         setup.slowDisk.ifPresent(time::holdSyncsOf);

@@ -26,20 +26,17 @@ final class LoseACommit extends Puzzle {
         allow(1, Move.Kind.TIMER);
         offer("Time out", Timer.election("n1"), Timer.election("n2"));
         firstAttempt("challenges/variants/8b-any-candidate.java")
-                .reworded("cjoj2k", "1qcyg0u")
                 .code("boolean isUpToDate(", "void receiveVoteRequest(", "void putEntry(")
                 .hint("Two of three nodes are enough to commit the write. What if the third becomes the next leader?")
                 .explain("`isUpToDate` returns true for any candidate, even one that lacks a committed entry.");
 
         playRepairsIn(withAnOldLeader());
         solution("Compare last terms, then lengths", "challenges/8b.java")
-                .reworded("1gjdmkq", "1nowxov")
                 .code("boolean isUpToDate(", "void receiveVoteRequest(", "void putEntry(")
                 .change("boolean isUpToDate(")
                 .explain("A voter that has the committed entry refuses any log that ends in an earlier term, however"
                         + " long it is.");
         temptingRepair("Refuse a shorter log", "docs/puzzles/nodes/8b-longest-log.java")
-                .reworded("rmwait", "v5wqwy")
                 .level("Two leaders, three logs")
                 .code("boolean isUpToDate(", "void receiveVoteRequest(", "void putEntry(")
                 .change("boolean isUpToDate(")

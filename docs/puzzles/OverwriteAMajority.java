@@ -32,14 +32,12 @@ final class OverwriteAMajority extends Puzzle {
         remark(turn -> turn.isIdle(Move.Kind.DELIVER), "The request is from an earlier term, so n1 refuses it.");
 
         firstAttempt("tests/raft/nodes/8b-counts-replicas.java")
-                .reworded("1nuih7r", "aew7d6")
                 .code("void advanceCommitIndex(", "void replicate(", "boolean isUpToDate(")
                 .hint("Elect n0, and let it copy its old entry to n1, but not its new one. "
                         + "n2 steps down when n1 refuses its message. Would n1 then vote for n2?")
                 .explain("`advanceCommitIndex` commits an entry of an earlier term by counting its copies. A log that"
                         + " ends in a later term can still win an election.");
         solution("Count copies only for the current term", "tests/raft/nodes/8b-one-entry.java")
-                .reworded("1gh0j4g", "1cttpmb")
                 .code("void advanceCommitIndex(", "void replicate(", "boolean isUpToDate(")
                 .explain("The old entry is committed only together with one of the leader's own term, and then n1"
                         + " refuses to vote for n2.");

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A goal that a reader can reach against a first attempt and against some tempting repairs, but not against the
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * {@code ifdef::site[]}. Nodes that only a puzzle uses go into {@code docs/puzzles/nodes}.
  *
  * <p>Give each tempting repair a {@linkplain Design#level level name}, and each move that changes nothing a
- * {@linkplain #remark remark}. Saved wins name a design by its file, and links by its position, so keep both.
+ * {@linkplain #remark remark}. Saved wins name a puzzle's class and a design's file, so keep both.
  *
  * <p>When a puzzle or one of its nodes has changed, {@code ./jbang book} runs each design through every position, and
  * fails if a wrong design cannot be broken or the solution can. {@code book --measure CHAPTER} stores the result.
@@ -56,17 +55,6 @@ public abstract class Puzzle extends Setup {
         this.exercise = stage;
     }
 
-    /**
-     * Sets a variant against its stage's solution, without code or other repairs.
-     *
-     * @param variant the name of a file in {@code challenges/variants}, which begins with its stage
-     */
-    Puzzle(String variant, int nodeCount) {
-        this(variant.split("-")[0], "Break " + variant, nodeCount);
-        firstAttempt("challenges/variants/" + variant);
-        solution("The solution", "challenges/" + stage + ".java");
-    }
-
     /** Names the puzzle's page and exercise, if those are not its stage's own. */
     final void belongTo(String otherPage, String otherExercise) {
         page = otherPage;
@@ -97,7 +85,7 @@ public abstract class Puzzle extends Setup {
     /** The reader wins by breaking this step rule, or a node's assertion. */
     final void goal(String sentence, StepRule stepRule) {
         goal = sentence;
-        ruleFinders = List.of(ruleBeginningWith(stepRule.sentence()));
+        ruleFinders = List.of(ruleOf(stepRule));
     }
 
     /** The reader wins by breaking a rule of the task that forbids one of these anomalies, or a node's assertion. */
@@ -106,18 +94,13 @@ public abstract class Puzzle extends Setup {
         ruleFinders = anomalies.stream().map(Puzzle::ruleAgainst).toList();
     }
 
-    /** The reader wins by breaking a rule of the task that begins with one of these texts, or a node's assertion. */
-    final void goal(String sentence, String... beginnings) {
-        goal = sentence;
-        ruleFinders = Stream.of(beginnings).map(Puzzle::ruleBeginningWith).toList();
-    }
-
     private static Function<Task, Rule> ruleAgainst(String anomaly) {
         return finder(rule -> rule.anomalies().contains(anomaly), "forbids the anomaly \"" + anomaly + "\"");
     }
 
-    private static Function<Task, Rule> ruleBeginningWith(String text) {
-        return finder(rule -> rule.sentence().startsWith(text), "begins with \"" + text + "\"");
+    private static Function<Task, Rule> ruleOf(StepRule stepRule) {
+        String sentence = stepRule.sentence();
+        return finder(rule -> rule.sentence().startsWith(sentence), "begins with \"" + sentence + "\"");
     }
 
     private static Function<Task, Rule> finder(Predicate<Rule> isWanted, String description) {
@@ -141,23 +124,6 @@ public abstract class Puzzle extends Setup {
     /** Explains the names in the repairs' code that a reader must know to choose among them. */
     final void introduceRepairs(String sentences) {
         repairLegend = sentences;
-    }
-
-    /** Sets the hint for the first attempt. */
-    final void hint(String sentence) {
-        designs.getFirst().hint(sentence);
-    }
-
-    /** Says why the solution withstands the moves that break the first attempt. */
-    final void defence(String sentence) {
-        solutionDesign().explain(sentence);
-    }
-
-    final Design solutionDesign() {
-        return designs.stream()
-                .filter(design -> design.kind == Design.Kind.SOLUTION)
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the puzzle has no solution"));
     }
 
     /** Returns a design's name in the list of levels. The solution is no level. */

@@ -148,7 +148,7 @@ public final class Puzzles {
                 board.code,
                 board.change,
                 new SetupData(setup.situation, setup.nodeIds(), setup.cutLink, Fields.namesIn(setup), setup.budget),
-                design.checksumInLinks(Integer.toUnsignedString(moves.hashCode(), Character.MAX_RADIX)),
+                Integer.toUnsignedString(moves.hashCode(), Character.MAX_RADIX),
                 graph);
     }
 

@@ -3,11 +3,11 @@ package puzzles;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,11 +39,10 @@ class Setup {
     Predicate<String> mayCrash = _ -> true;
     List<String> cutLink = List.of();
     List<Action> preparation = List.of();
-    List<String> opening = List.of();
     List<Caller> finalReaders = List.of();
 
-    /** Each returns the text on a timer's button, if the reader may fire that timer. */
-    private final List<Function<Action.Timer, Optional<String>>> timerLabels = new ArrayList<>();
+    /** The text on the button of each timer that the reader may fire. */
+    private final Map<Action.Timer, String> timerLabels = new HashMap<>();
 
     private final List<Remark> remarks = new ArrayList<>();
 
@@ -113,31 +112,14 @@ class Setup {
 
     /** Gives these timers a button. They share the budget for {@link Move.Kind#TIMER}. */
     final void offer(String label, Action.Timer... timers) {
-        Set<Action.Timer> offered = Set.of(timers);
-        timerLabels.add(timer -> offered.contains(timer) ? Optional.of(label) : Optional.empty());
-    }
-
-    /**
-     * Like {@link #allow} and {@link #offer}, but finds the timers by text.
-     *
-     * @param pattern matches a node and its timer's name, as in {@code n0 electionTimer}
-     * @param label may refer to the pattern's groups
-     */
-    final void allowTimers(int times, String pattern, String label) {
-        allow(times, Move.Kind.TIMER);
-        timerLabels.add(timer -> Optional.of(timer.node() + " " + timer.name())
-                .filter(name -> name.matches(pattern))
-                .map(name -> name.replaceFirst(pattern, label)));
+        for (Action.Timer timer : timers) {
+            timerLabels.put(timer, label);
+        }
     }
 
     /** Leads to the first position. These actions cost nothing, and need not be open to the reader. */
     final void prepare(Action... actions) {
         preparation = List.of(actions);
-    }
-
-    /** Like {@link #prepare}, but finds each move by a part of its description. */
-    final void open(String... moves) {
-        opening = List.of(moves);
     }
 
     /** The verdict waits for a last move, in which ten seconds pass without faults, and then these nodes are read. */
@@ -160,9 +142,7 @@ class Setup {
     }
 
     final Optional<String> labelOf(Action.Timer timer) {
-        return timerLabels.stream()
-                .flatMap(labels -> labels.apply(timer).stream())
-                .findFirst();
+        return Optional.ofNullable(timerLabels.get(timer));
     }
 
     final List<String> nodeIds() {

@@ -26,7 +26,6 @@ final class SkipAMessage extends Puzzle {
         allow(1, Move.Kind.TIMER);
         offer("Send a batch", SYNC_OF_N1);
         firstAttempt("challenges/exercises/5c-prefix-log.java")
-                .reworded("1uf8o2n", "13fsh63")
                 .code("private SendOk append(", "on(Sync.class", "private PollOk poll(")
                 .hint("Get n1 to use an offset between two of n0's, and poll before n0 knows of it.")
                 .explain(

@@ -108,8 +108,7 @@ function savePositions(fragment) {
 /** An address goes to the frame of its puzzle, or else to the page's last frame. */
 function followPuzzleAddress() {
   const lastFrame = puzzleFrames[puzzleFrames.length - 1];
-  const oldAddress = { name: lastFrame.ownPuzzle, design: 0, checksum: "of an older format", choices: [] };
-  const address = OLD_PUZZLE_ADDRESS.test(location.hash) ? oldAddress : puzzleAddress();
+  const address = puzzleAddress();
   if (address) {
     (puzzleFrames.find(frame => frame.ownPuzzle === address.name) ?? lastFrame).follow(address);
   }

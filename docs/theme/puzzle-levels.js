@@ -33,7 +33,6 @@
 
 /** The format's version, the puzzle and the design. An address with moves also has the design's checksum. */
 const PUZZLE_ADDRESS = /^#play2-(\w+)-(\d+)(?:-(\w+)((?:\.\d+)*))?$/;
-const OLD_PUZZLE_ADDRESS = /^#play1-/;
 const SOLVED_KEY = "gossip-glomers/1/solved/";
 
 /** @returns {PuzzleAddress | null} */

@@ -1,18 +1,12 @@
 package puzzles;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import testing.FullRun;
 
 /** RecordingsTest explores the puzzles, and test-book compares their pages with the simulator. */
 class PuzzlesTest {
@@ -120,50 +114,10 @@ class PuzzlesTest {
         assertEquals("One value, round 2", puzzle.levelOf(repair).orElseThrow());
     }
 
-    @Test
-    void linksOutliveOnlyTheDeclaredRewording() {
-        Design design = new OneValue(WRONG, CORRECT).solutionDesign().reworded("old", "new");
-        assertEquals("old", design.checksumInLinks("new"));
-        assertEquals("newer", design.checksumInLinks("newer"));
-    }
-
     private static List<String> litLines(Board board, List<Move> moves) {
         return board.linesOfLast(moves).stream()
                 .map(lit ->
                         lit.nodes() + " " + board.code.get(lit.index()).text().strip())
                 .toList();
-    }
-
-    @Test
-    void aReleasedDefinitionIsExploredAsBefore() {
-        Puzzles.PageData page =
-                Puzzles.explore(ROOT, new ReleasedPuzzles.MissAnAdd()).page();
-        List<Exploration.Vertex> positions = page.designs().getFirst().graph().positions();
-        assertEquals(37, positions.size());
-        assertEquals(86, page.designs().getLast().graph().positions().size());
-        assertTrue(positions.stream()
-                .flatMap(position -> position.verdict().stream())
-                .anyMatch(verdict -> verdict.story().endsWith("returned 6; the adds sum to 9")));
-    }
-
-    static Stream<Puzzle> otherReleasedDefinitions() {
-        return Stream.of(
-                new ReleasedPuzzles.LoseAValue(),
-                new ReleasedPuzzles.OvertakeACopy(),
-                new ReleasedPuzzles.SkipAMessage(),
-                new ReleasedPuzzles.SplitTheReplicas(),
-                new ReleasedPuzzles.ElectTwoLeaders(),
-                new ReleasedPuzzles.LoseACommit(),
-                new ReleasedPuzzles.VoteTwice());
-    }
-
-    @FullRun
-    @ParameterizedTest
-    @MethodSource("otherReleasedDefinitions")
-    void aReleasedDefinitionCanStillBeWon(Puzzle puzzle) throws SourceProblem {
-        assertFalse(new Exploration(firstBoardOf(puzzle))
-                .shortestWin()
-                .orElseThrow()
-                .isEmpty());
     }
 }
