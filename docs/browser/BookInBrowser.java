@@ -152,21 +152,12 @@ public final class BookInBrowser implements Callable<Integer> {
         }
     }
 
-    private static boolean isRedirect(Path page) {
-        try {
-            return Files.readString(page).contains("<meta http-equiv=\"refresh\"");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** Sources are all made alike: the largest of them stands for the rest. */
     private static List<String> pages(Path book) throws IOException {
         try (Stream<Path> files = Files.list(book)) {
             var pages = files.filter(file -> file.toString().endsWith(".html"))
                     .filter(file -> !file.getFileName().toString().matches(OTHER_REPORTS))
                     .filter(file -> !file.getFileName().toString().startsWith("slides-")) // see TeachingTests
-                    .filter(file -> !isRedirect(file))
                     .collect(Collectors.partitioningBy(
                             file -> file.getFileName().toString().startsWith("code-")));
             var largest = Collections.max(

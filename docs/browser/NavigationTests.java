@@ -3,7 +3,6 @@ package browser;
 import static browser.Visitor.require;
 import static java.util.Map.entry;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -14,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Tests how a reader finds a page: the landing page, the sidebar, the search and old addresses. */
+/** Tests how a reader finds a page: the landing page, the sidebar and the search. */
 record NavigationTests(Visitor visitor, Exhibition exhibition) {
     private static final int DESKTOP_WIDTH = 1280;
 
@@ -47,22 +46,6 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
             entry("locked key", "commands.html#row-"),
             entry("rw-last-writer-wins", "caught.html#row-"));
 
-    private static final Map<String, String> REDIRECTS = Map.ofEntries(
-            entry("bibliography.html", "index.html#further-reading"),
-            entry("capacity.html", "figures.html#capacity"),
-            entry("debugging.html", "reading-a-run.html#debug"),
-            entry("histories.html", "formats.html#judging-a-history"),
-            entry("judging-the-broker.html", "broker.html#check-7"),
-            entry("launcher.html", "setup.html#build-cache"),
-            entry("options.html", "commands.html#options"),
-            entry("report.html", "reading-a-run.html#report"),
-            entry("results.html", "formats.html#results"),
-            entry("results.html#liveness", "how-the-judge-works.html#liveness"),
-            entry("runs.html#stress", "how-the-judge-works.html#stress"),
-            entry("runs.html#no-such-section", "how-the-judge-works.html#seeds"),
-            entry("three-judges.html", "figures.html#three-judges"),
-            entry("workspace.html", "workshop.html#files"));
-
     void run() {
         try (BrowserContext context = visitor.context(DESKTOP_WIDTH)) {
             Page page = context.newPage();
@@ -72,17 +55,8 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
                     visitor.test("navigation: a search for " + query, page, _ -> search(page, query, first)));
             visitor.test("navigation: a search ranks a checker's output last", page, this::searchAnomaly);
             visitor.test("navigation: a search unfolds what it has found", page, this::searchFolded);
-            REDIRECTS.forEach((from, to) ->
-                    visitor.test("navigation: " + from + " redirects", page, _ -> redirect(page, from, to)));
             visitor.test("navigation: the site works under a sub-path", context.newPage(), this::browse);
             visitor.test("navigation: the landing page has a puzzle on its first screen", page, this::land);
-        }
-        var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
-        try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
-            visitor.test(
-                    "navigation: a redirect works without JavaScript",
-                    context.newPage(),
-                    page -> redirect(page, "workspace.html", "workshop.html#files"));
         }
     }
 
@@ -133,13 +107,6 @@ record NavigationTests(Visitor visitor, Exhibition exhibition) {
             page.locator("article").getByText("forbids the four anomalies").waitFor();
             requireInView(page.locator(":target > summary"));
         }
-    }
-
-    private void redirect(Page page, String from, String to) throws Visitor.Wrong {
-        String folder = exhibition.book().toUri().toString();
-        page.navigate(folder + from);
-        page.waitForURL(url -> url.endsWith("/" + to));
-        requireInView(page.locator(":target"));
     }
 
     private void land(Page page) throws Visitor.Wrong {

@@ -294,8 +294,7 @@ public final class Course {
      *
      * @throws Book.Refusal where one of them is none
      */
-    static List<Entry> named(Path root, List<String> given) {
-        var names = given.stream().map(Redirects::currentName).toList();
+    static List<Entry> named(Path root, List<String> names) {
         var chapters = written(root);
         for (var name : names)
             if (chapters.stream().noneMatch(chapter -> chapter.name().equals(name)))

@@ -20,27 +20,17 @@ import score.TunedNode;
  * :knob-options: --seed 1
  * :knob-design-star: HUB_INTERVAL in 3d.java
  * :knob-design-tree: period in variants/3d-tree4-nagle.java
- * :knob-unlisted-mesh: period in variants/3e-mesh-batches.java
  * :measure-knob: ./jbang book --knob 3d
  * </pre>
  *
  * <p>The table, and on the site the slider, appear in the {@linkplain Parts part} {@code output of {measure-knob}}.
- * They leave out an unlisted design, which only {@code book --knob} measures. Once a design is released, it keeps its
- * name and its file, so make it unlisted instead of deleting it.
  *
  * @param values the positions of the slider, in milliseconds
  * @param options the options of {@code check} for every run
  * @param designs the nodes to compare; the slider starts at the first, with the value that its code has
- * @param unlisted the designs that the table leaves out
  */
 public record Knob(
-        String stage,
-        Path page,
-        String label,
-        List<Integer> values,
-        List<String> options,
-        List<Design> designs,
-        List<Design> unlisted) {
+        String stage, Path page, String label, List<Integer> values, List<String> options, List<Design> designs) {
     /** @param member the constant or method that gives the duration, in {@code file} or one of its sources */
     public record Design(String name, String member, Path file) {
         /** @throws BrokenBook if the node does not define this design's duration */
@@ -79,12 +69,11 @@ public record Knob(
         }
         List<MatchResult> sliders = lines(text, ":knob: (.+):((?: \\d{1,5})+)");
         List<MatchResult> options = lines(text, ":knob-options: (.+)");
-        List<Design> designs = designs("design", text, page);
-        List<Design> unlisted = designs("unlisted", text, page);
+        List<Design> designs = designs(text, page);
         if (sliders.size() != 1
                 || options.size() != 1
                 || designs.isEmpty()
-                || declaredLines != 2 + designs.size() + unlisted.size()) {
+                || declaredLines != 2 + designs.size()) {
             throw new BrokenBook(List.of(page.source() + ":1: declare a knob with \":knob: LABEL: MS MS ...\","
                     + " \":knob-options: OPTIONS\" and at least one \":knob-design-NAME: MEMBER in FILE\""));
         }
@@ -94,11 +83,11 @@ public record Knob(
                 .toList();
         List<String> words = List.of(options.getFirst().group(1).split(" +"));
         return Optional.of(
-                new Knob(page.stage().orElseThrow(), page.source(), slider.group(1), values, words, designs, unlisted));
+                new Knob(page.stage().orElseThrow(), page.source(), slider.group(1), values, words, designs));
     }
 
-    private static List<Design> designs(String kind, String text, Course.Entry page) {
-        return lines(text, ":knob-" + kind + "-([\\w-]+): (\\w+) in (\\S+\\.java)").stream()
+    private static List<Design> designs(String text, Course.Entry page) {
+        return lines(text, ":knob-design-([\\w-]+): (\\w+) in (\\S+\\.java)").stream()
                 .map(line ->
                         new Design(line.group(1), line.group(2), page.source().resolveSibling(line.group(3))))
                 .toList();
@@ -109,11 +98,6 @@ public record Knob(
                 .matcher(text)
                 .results()
                 .toList();
-    }
-
-    /** Returns the designs that {@code book --knob} accepts. */
-    public List<Design> allDesigns() {
-        return Stream.concat(designs.stream(), unlisted.stream()).toList();
     }
 
     /** Returns the table of the measured runs. */

@@ -63,12 +63,12 @@ public final class KnobCommand {
     }
 
     private Knob.Design design(String name) {
-        List<String> names = knob.allDesigns().stream().map(Knob.Design::name).toList();
+        List<String> names = knob.designs().stream().map(Knob.Design::name).toList();
         if (!names.contains(name)) {
             throw new Book.Refusal(
                     knob.stage() + " has no design " + name + "; choose one of " + String.join(", ", names));
         }
-        return knob.allDesigns().get(names.indexOf(name));
+        return knob.designs().get(names.indexOf(name));
     }
 
     private int millis(String value) {

@@ -102,7 +102,6 @@ public final class Site implements Publication {
             scenarios.embed(page.getKey(), page.getValue());
         }
         SlideDeck.of(root, pages, scenarios).forEach((name, deck) -> files.put(name, bytes(deck)));
-        files.putAll(Redirects.to(pages));
         files.putAll(reports.pages());
         files.putAll(scenarios.files());
         for (var page : pages.entrySet()) files.put(page.getKey().name() + ".html", bytes(page.getValue()));

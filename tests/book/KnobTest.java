@@ -102,22 +102,11 @@ class KnobTest {
         }
     }
 
-    @Tag("long")
-    @Test
-    void theCommandMeasuresAnUnlistedDesignAndNamesItsFile() throws IOException {
-        var out = new StringWriter();
-        new KnobCommand(ROOT, MeasuredTest.IN_THIS_JVM, new PrintWriter(out), "3e").run(List.of("tree", "400"));
-        assertContains(
-                out.toString(),
-                "measured: HUB_INTERVAL in challenges/variants/3e-tree-batches.java, set to 400 ms",
-                "verdict: fail (too slow)");
-    }
-
     @FullRun
     @ParameterizedTest(name = "{0}")
     @MethodSource("knobs")
     void everyDesignHasItsDuration(Knob knob) throws IOException {
-        for (Knob.Design design : knob.allDesigns()) {
+        for (Knob.Design design : knob.designs()) {
             assertTrue(design.duration(new TunedNode(design.file())).value().signum() > 0, design::location);
         }
     }
@@ -127,7 +116,6 @@ class KnobTest {
         1                   | 1 has no knob; choose one of 3d,
         3d star             | name a design and a value
         3d ring 100         | 3d has no design ring; choose one of star,
-        3e ring 100         | 3e has no design ring; choose one of star, solution, tree, mesh
         3d star 0           | the batch interval is 0; give a whole number
         3d star 1s          | the batch interval is 1s;
         3d star 99999999999 | the batch interval is 99999999999;
