@@ -126,6 +126,13 @@ public abstract class Puzzle extends Setup {
         repairLegend = sentences;
     }
 
+    final Design solutionDesign() {
+        return designs.stream()
+                .filter(design -> design.kind == Design.Kind.SOLUTION)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the puzzle has no solution"));
+    }
+
     /** Returns a design's name in the list of levels. The solution is no level. */
     final Optional<String> levelOf(Design design) {
         List<Design> levels = designs.stream()

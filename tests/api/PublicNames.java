@@ -85,7 +85,7 @@ final class PublicNames {
     /** A design's name must keep meaning the same file. */
     private void addKnobs() throws IOException {
         for (Knob knob : Knob.all(Path.of(""))) {
-            for (Knob.Design design : knob.allDesigns()) {
+            for (Knob.Design design : knob.designs()) {
                 list.add("designs of book --knob " + knob.stage(), List.of(design.name() + ": " + design.location()));
             }
         }
@@ -115,8 +115,8 @@ final class PublicNames {
             for (String name : new ScriptHeader(Files.readString(variant.file())).words("MAIN")) {
                 list.add(heading, List.of("class " + name));
             }
-            for (String name : new TunedNode(variant.file()).names()) {
-                list.add(heading, List.of("sweep " + name));
+            for (score.Constant constant : new TunedNode(variant.file()).constants()) {
+                list.add(heading, List.of("sweep " + constant.name()));
             }
         }
         return list;

@@ -3,7 +3,6 @@ package book;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.io.PrintWriter;
