@@ -70,10 +70,7 @@ public record Knob(
         List<MatchResult> sliders = lines(text, ":knob: (.+):((?: \\d{1,5})+)");
         List<MatchResult> options = lines(text, ":knob-options: (.+)");
         List<Design> designs = designs(text, page);
-        if (sliders.size() != 1
-                || options.size() != 1
-                || designs.isEmpty()
-                || declaredLines != 2 + designs.size()) {
+        if (sliders.size() != 1 || options.size() != 1 || designs.isEmpty() || declaredLines != 2 + designs.size()) {
             throw new BrokenBook(List.of(page.source() + ":1: declare a knob with \":knob: LABEL: MS MS ...\","
                     + " \":knob-options: OPTIONS\" and at least one \":knob-design-NAME: MEMBER in FILE\""));
         }

@@ -42,8 +42,8 @@ import java.util.regex.PatternSyntaxException;
 public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, Path lookAlike, String mistake) {
     private static final int SEEDS_AT_MOST = 200;
 
-    private static final Pattern HEADER = Pattern.compile(
-            "^// (run|caught for|noted|told|seeds|look-alike): (.+(\n// --.+)*)$", Pattern.MULTILINE);
+    private static final Pattern HEADER =
+            Pattern.compile("^// (run|caught for|noted|told|seeds|look-alike): (.+(\n// --.+)*)$", Pattern.MULTILINE);
 
     private static final Pattern COMMENT = Pattern.compile("/\\*\\*(.*?)\\*/", Pattern.DOTALL);
 
