@@ -77,7 +77,9 @@ record Editor(Plan plan, Replay latest, Operations<?> operations, Options option
                 .takeWhile(event -> event.timeNanos() <= latest.traceNanos(nowNanos))
                 .filter(Event.Began.class::isInstance)
                 .map(Event.Began.class::cast)
-                .flatMap(began -> NodeChange.of(began.act().effect()).stream())
+                .map(began -> began.act().effect())
+                .filter(NodeChange.class::isInstance)
+                .map(NodeChange.class::cast)
                 .filter(change -> change.kind() == NodeChange.Kind.ADD)
                 .map(NodeChange::node);
         return Stream.concat(options.nodeIds().stream(), added).distinct().toList();
@@ -95,7 +97,7 @@ record Editor(Plan plan, Replay latest, Operations<?> operations, Options option
     }
 
     private Plan change(NodeChange.Kind kind, String node) {
-        return plan.with(new Action.InstantFault(nowNanos, Fault.CRASH, new NodeChange(kind, node).effect()));
+        return plan.with(new Action.InstantFault(nowNanos, Fault.CRASH, new NodeChange(kind, node)));
     }
 
     private List<String> allBut(List<String> nodes) {
@@ -186,7 +188,7 @@ record Editor(Plan plan, Replay latest, Operations<?> operations, Options option
         if (!isRunning) {
             throw new UserError(node + " has no running timer \"" + timer + "\" now. Pause, and choose another one.");
         }
-        return plan.with(new Action.InstantFault(nowNanos, Fault.CLOCK, new EarlyTimer(node, timer).effect()));
+        return plan.with(new Action.InstantFault(nowNanos, Fault.CLOCK, new EarlyTimer(node, timer)));
     }
 
     private Plan remove(int position) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import sim.fault.EarlyTimer;
-import sim.fault.Effect;
 import sim.fault.FaultSchedule;
 
 /** Finds the faults of a plan that have affected no message, node or timer. That often follows a change of the node. */
@@ -36,7 +35,7 @@ final class IdleActions {
             }
         }
         for (Action.InstantFault fault : plan.all(Action.InstantFault.class)) {
-            if (fault.timeNanos() < knownNanos && missesItsTimer(fault.effect(), fault.timeNanos(), replay)) {
+            if (fault.timeNanos() < knownNanos && fault.effect() instanceof EarlyTimer early && missesItsTimer(early, fault.timeNanos(), replay)) {
                 idle.add(fault);
             }
         }
@@ -57,14 +56,10 @@ final class IdleActions {
     }
 
     /** A timer that was fired has ended at that very time. */
-    private static boolean missesItsTimer(Effect effect, long timeNanos, Replay replay) {
+    private static boolean missesItsTimer(EarlyTimer early, long timeNanos, Replay replay) {
         long traceNanos = replay.traceNanos(timeNanos);
-        return EarlyTimer.of(effect)
-                .filter(early -> replay.trace().timerLog().periods().stream()
-                        .filter(period -> period.node().equals(early.node())
-                                && period.name().equals(early.timer()))
-                        .noneMatch(period -> period.setNanos() <= traceNanos
-                                && traceNanos <= period.endNanos().orElse(Long.MAX_VALUE)))
-                .isPresent();
+        return replay.trace().timerLog().periods().stream()
+                .filter(period -> period.node().equals(early.node()) && period.name().equals(early.timer()))
+                .noneMatch(period -> period.setNanos() <= traceNanos && traceNanos <= period.endNanos().orElse(Long.MAX_VALUE));
     }
 }

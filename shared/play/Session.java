@@ -271,7 +271,7 @@ public final class Session {
                             + " before stage 8c are not meant to survive that.");
         }
         boolean hasNodeChange = position.plan().all(Action.InstantFault.class).stream()
-                .anyMatch(fault -> NodeChange.of(fault.effect()).isPresent());
+                .anyMatch(fault -> fault.effect() instanceof NodeChange);
         if (hasNodeChange) {
             notes.add(
                     "The other nodes are not told when you add or retire a node, and a wiped node forgets its promises."

@@ -208,7 +208,7 @@ public final class Cluster<N extends Node> {
     }
 
     private void change(NodeChange.Kind kind, String id) {
-        Effect effect = new NodeChange(kind, id).effect();
+        var effect = new NodeChange(kind, id);
         begin(Fault.CRASH, effect);
         endAll(effect::equals);
     }
@@ -355,7 +355,7 @@ public final class Cluster<N extends Node> {
         if (!running.contains(timer)) {
             throw new IllegalArgumentException(id + " has no running timer \"" + timer + "\"; it has " + running);
         }
-        var effect = new EarlyTimer(id, timer).effect();
+        var effect = new EarlyTimer(id, timer);
         begin(Fault.CLOCK, effect);
         endAll(effect::equals);
     }

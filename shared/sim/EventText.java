@@ -39,8 +39,8 @@ final class EventText {
                 switch (event) {
                     case Event.Received received -> message(received.content(), "");
                     case Event.Lost lost -> message(sent.get(lost.message()), "dropped (" + fault(lost.act()) + "): ");
-                    case Event.Began began when isNodeChange(began.act()) -> fault(began.act());
-                    case Event.Over over when isNodeChange(over.act()) -> null;
+                    case Event.Began began when began.act().effect() instanceof NodeChange -> fault(began.act());
+                    case Event.Over over when over.act().effect() instanceof NodeChange -> null;
                     case Event.Began began -> fault(began.act()) + " begins";
                     case Event.Over over -> fault(over.act()) + " ends";
                     case Event.Declared declared ->
@@ -57,15 +57,12 @@ final class EventText {
                 + (fields.isEmpty() ? "" : " " + fields);
     }
 
-    private static boolean isNodeChange(Act act) {
-        return NodeChange.of(act.effect()).isPresent();
-    }
-
     private static String fault(Act act) {
-        String victim = act.effect() instanceof Effect.OfNode effect ? " of " + effect.node() : "";
-        return NodeChange.of(act.effect())
-                .map(NodeChange::description)
-                .orElse(act.fault().word() + victim);
+        return switch (act.effect()) {
+            case NodeChange change -> change.description();
+            case Effect.OfNode effect -> act.fault().word() + " of " + effect.node();
+            default -> act.fault().word();
+        };
     }
 
     private static String shortened(String text) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import sim.event.Event;
 import sim.fault.Act;
 import sim.fault.Cut;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.NodeChange;
 
@@ -35,7 +36,7 @@ final class LastingFaults {
                 ends.put(over.act(), id);
             } else if (graph.event(id) instanceof Event.Began(long _, Act act) && !separatesNobody(act)) {
                 // Adding, retiring or wiping a node takes no time.
-                int end = NodeChange.of(act.effect()).isPresent() ? id : ends.getOrDefault(act, graph.size());
+                int end = act.effect() instanceof NodeChange ? id : ends.getOrDefault(act, graph.size());
                 var span = new Span(act, id, end);
                 spans.addFirst(span);
                 byEvent.put(id, span);
@@ -104,6 +105,6 @@ final class LastingFaults {
         if (ending instanceof Effect.PowerLoss && other instanceof Effect.Crash) {
             return true;
         }
-        return other.getClass() == ending.getClass() && !(ending instanceof Effect.Fate);
+        return other.getClass() == ending.getClass() && !(ending instanceof EarlyTimer);
     }
 }

@@ -31,10 +31,8 @@ record FaultCalls(JavaExpressions java) {
             case Effect.Crash(String node) -> call(".crash", start, end, node);
             case Effect.Pause(String node) -> call(".pause", start, end, node);
             case Effect.PowerLoss _ -> call(".powerLoss", start, end);
-            case Effect.Fate fate ->
-                EarlyTimer.of(fate)
-                        .flatMap(early -> call(".fireTimer", start, early.node(), early.timer()))
-                        .or(() -> NodeChange.of(fate).flatMap(change -> change(start, change)));
+            case EarlyTimer(String node, String timer) -> call(".fireTimer", start, node, timer);
+            case NodeChange(NodeChange.Kind kind, String node) -> call("." + kind.word(), start, node);
             case Effect.Clock(String node, long nanos) -> call(".skewClock", start, end, node, Duration.ofNanos(nanos));
             default -> Optional.empty();
         };
@@ -54,10 +52,6 @@ record FaultCalls(JavaExpressions java) {
                         : Optional.empty();
             default -> Optional.empty();
         };
-    }
-
-    private Optional<String> change(Duration time, NodeChange change) {
-        return call("." + change.kind().word(), time, change.node());
     }
 
     /** Only a partition into two groups has a shorthand. A ring or a bridge has none. */

@@ -40,7 +40,7 @@ record FaultPasses(SmallestFailure smallest) {
     void dropSingleFaults() {
         List<Act> faults = smallest.trace().events().stream()
                 .flatMap(FaultPasses::faultIn)
-                .filter(act -> NodeChange.of(act.effect()).isEmpty()) // Operations cause those.
+                .filter(act -> !(act.effect() instanceof NodeChange)) // Operations cause those.
                 .distinct()
                 .toList();
         Set<Act> alreadySpared = smallest.trial().spared();

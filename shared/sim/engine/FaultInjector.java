@@ -41,7 +41,7 @@ public final class FaultInjector {
         if (!isPossible(change)) {
             return List.of();
         }
-        var act = new Act(Fault.CRASH, engine.loop().nanoTime(), change.effect());
+        var act = new Act(Fault.CRASH, engine.loop().nanoTime(), change);
         activate(act);
         return deactivate(act);
     }
@@ -50,10 +50,11 @@ public final class FaultInjector {
         active.add(act);
         engine.recorder().began(act);
         stopAffectedNodes();
-        NodeChange.of(act.effect()).filter(this::isPossible).ifPresent(change -> apply(change, act));
-        EarlyTimer.of(act.effect())
-                .filter(early -> conditions.containsKey(early.node()))
-                .ifPresent(this::fire);
+        switch (act.effect()) {
+            case NodeChange change when isPossible(change) -> apply(change, act);
+            case EarlyTimer early when conditions.containsKey(early.node()) -> fire(early);
+            default -> {}
+        }
     }
 
     private void stopAffectedNodes() {

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import sim.fault.Act;
+import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.Fault;
 import sim.fault.FaultSchedule;
+import sim.fault.NodeChange;
 
 /** The faults of a run so far, and what they have affected. A judge asks it whether a fault can excuse a node. */
 public final class FaultLog {
@@ -50,10 +52,11 @@ public final class FaultLog {
 
     void began(Act act) {
         add(act);
-        if (act.effect().affectsNodes() || act.effect().isInstant()) {
+        Effect effect = act.effect();
+        if (effect.affectsNodes() || effect instanceof EarlyTimer || effect instanceof NodeChange) {
             struck(act);
         }
-        if (act.effect() instanceof Effect.Slow slow) {
+        if (effect instanceof Effect.Slow slow) {
             slowPeriods.begin(slow.node());
         }
     }
@@ -166,7 +169,7 @@ public final class FaultLog {
     private FaultSchedule.Entry scheduled(Entry entry, long originNanos) {
         Act act = entry.act;
         Duration start = Duration.ofNanos(Math.max(0, act.beginNanos() - originNanos));
-        if (act.effect() instanceof Effect.Fate fate && !fate.isInstant()) {
+        if (act.effect() instanceof Effect.Fate fate) {
             return new FaultSchedule.OnMessage(act.fault(), start, entry.skip, fate);
         }
         long endNanos = entry.endNanos >= 0 ? entry.endNanos : nanoTime.getAsLong() + OVERHANG_NANOS;

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** What an act does, and to whom. */
-public sealed interface Effect permits Cut, Effect.Fate, Effect.Spike, Effect.OfNode, Effect.PowerLoss {
+public sealed interface Effect
+        permits Cut, EarlyTimer, NodeChange, Effect.Fate, Effect.Spike, Effect.OfNode, Effect.PowerLoss {
     /** Whether it affects nodes themselves, as opposed to their messages. */
     default boolean affectsNodes() {
         return this instanceof OfNode || this instanceof PowerLoss;
@@ -13,13 +14,7 @@ public sealed interface Effect permits Cut, Effect.Fate, Effect.Spike, Effect.Of
     /** Whether it keeps this node from running. */
     default boolean crashes(String node) {
         return this instanceof PowerLoss
-                || this instanceof Crash crash && crash.node().equals(node)
-                || NodeChange.of(this).filter(change -> change.crashes(node)).isPresent();
-    }
-
-    /** Whether it is an {@link EarlyTimer} or a {@link NodeChange}, which are fates in form only. */
-    default boolean isInstant() {
-        return EarlyTimer.of(this).isPresent() || NodeChange.of(this).isPresent();
+                || this instanceof Crash crash && crash.node().equals(node);
     }
 
     /** All nodes crash. */

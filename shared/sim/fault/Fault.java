@@ -28,9 +28,8 @@ import java.util.stream.Stream;
  *       solution with {@code ./jbang check --faults NAME}.
  * </ol>
  *
- * <p>A new kind of effect changes the simulator in a dozen files. {@link Effect} is sealed, and a further subtype would
- * break users' switches, so encode it as an existing one, as {@link NodeChange} does. The uses of
- * {@link NodeChange#of} show the places to change.
+ * <p>A new kind of effect is a subtype of {@link Effect}, which {@code FaultInjector} applies. The uses of
+ * {@link NodeChange} show the other places to change.
  */
 public enum Fault {
     /** The nodes fall in groups that do not hear each other, as Jepsen cuts them. */

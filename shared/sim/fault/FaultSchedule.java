@@ -34,7 +34,7 @@ public record FaultSchedule(List<Entry> entries) {
             if (start.isNegative() || end.compareTo(start) < 0) {
                 throw new IllegalArgumentException("a fault cannot last from " + start + " to " + end);
             }
-            if (effect instanceof Effect.Fate && !effect.isInstant()) {
+            if (effect instanceof Effect.Fate) {
                 throw new IllegalArgumentException("a fault of a single message has no duration; use OnMessage");
             }
         }
@@ -59,7 +59,8 @@ public record FaultSchedule(List<Entry> entries) {
                 case OnMessage fault ->
                     ids.addAll(List.of(fault.fate().src(), fault.fate().dest()));
                 case Interval fault when fault.effect() instanceof Effect.OfNode effect -> ids.add(effect.node());
-                case Interval fault when fault.effect() instanceof Effect.Fate instant -> ids.add(instant.dest());
+                case Interval fault when fault.effect() instanceof EarlyTimer early -> ids.add(early.node());
+                case Interval fault when fault.effect() instanceof NodeChange change -> ids.add(change.node());
                 case Interval fault
                 when fault.effect() instanceof Cut cut -> {
                     ids.addAll(cut.deafTo().keySet());
@@ -73,12 +74,15 @@ public record FaultSchedule(List<Entry> entries) {
 
     /** Returns the ids of the nodes that this schedule adds. */
     public List<String> addedNodes() {
-        return entries.stream()
-                .flatMap(entry ->
-                        entry instanceof Interval fault ? NodeChange.of(fault.effect()).stream() : Stream.empty())
-                .filter(change -> change.kind() == NodeChange.Kind.ADD)
-                .map(NodeChange::node)
-                .toList();
+        var added = new ArrayList<String>();
+        for (Entry entry : entries) {
+            if (entry instanceof Interval fault
+                    && fault.effect() instanceof NodeChange change
+                    && change.kind() == NodeChange.Kind.ADD) {
+                added.add(change.node());
+            }
+        }
+        return List.copyOf(added);
     }
 
     public FaultSchedule with(Entry entry) {
@@ -113,7 +117,7 @@ public record FaultSchedule(List<Entry> entries) {
 
     /** Fires a node's next timer of this name early, if one is running then. The cluster view shows the names. */
     public FaultSchedule fireTimer(Duration time, String node, String timer) {
-        return with(new Interval(Fault.CLOCK, time, time, new EarlyTimer(node, timer).effect()));
+        return with(new Interval(Fault.CLOCK, time, time, new EarlyTimer(node, timer)));
     }
 
     /** Starts a new node, unless the cluster has one with this id by then. */
@@ -132,7 +136,7 @@ public record FaultSchedule(List<Entry> entries) {
     }
 
     private FaultSchedule change(Duration time, NodeChange.Kind kind, String node) {
-        return with(new Interval(Fault.CRASH, time, time, new NodeChange(kind, node).effect()));
+        return with(new Interval(Fault.CRASH, time, time, new NodeChange(kind, node)));
     }
 
     /** Adds the loss of the first message that {@code src} sends to {@code dest} at {@code start} or later. */

@@ -255,7 +255,7 @@ public final class EventGraph {
                     default -> Stream.<Act>empty();
                 })
                 .filter(act -> !(act.effect() instanceof Cut) || dropping.contains(act))
-                .filter(act -> NodeChange.of(act.effect()).isEmpty())
+                .filter(act -> !(act.effect() instanceof NodeChange))
                 .toList();
     }
 

@@ -35,11 +35,9 @@ public final class FaultPhrases {
     public static String begin(Act act) {
         return switch (act.effect()) {
             case Cut cut -> (act.fault() == Fault.PARTITION ? "partition: " : "partial partition: ") + sides(cut);
-            case Effect.Fate fate ->
-                EarlyTimer.of(fate)
-                        .map(early -> early.node() + "'s timer \"" + early.timer() + "\" fires early")
-                        .or(() -> NodeChange.of(fate).map(NodeChange::description))
-                        .orElseGet(() -> fate(fate));
+            case EarlyTimer(String node, String timer) -> node + "'s timer \"" + timer + "\" fires early";
+            case NodeChange change -> change.description();
+            case Effect.Fate fate -> fate(fate);
             case Effect.Spike(long delayNanos) -> "latency rises by " + Phrases.time(delayNanos);
             case Effect.Slow slow -> slow.node() + " is slow";
             case Effect.Pause(String node) -> node + " is paused";
@@ -63,11 +61,9 @@ public final class FaultPhrases {
     public static String end(Act act) {
         return switch (act.effect()) {
             case Cut _ -> act.fault() == Fault.PARTITION ? "the partition heals" : "the partial partition heals";
-            case Effect.Fate fate ->
-                EarlyTimer.of(fate)
-                        .map(early -> early.node() + "'s timers run normally again")
-                        .or(() -> NodeChange.of(fate).map(FaultPhrases::afterChange))
-                        .orElse("the " + noun(act.fault()) + " is over");
+            case EarlyTimer early -> early.node() + "'s timers run normally again";
+            case NodeChange change -> afterChange(change);
+            case Effect.Fate _ -> "the " + noun(act.fault()) + " is over";
             case Effect.Spike _ -> "latency is back to normal";
             case Effect.Slow slow -> slow.node() + " is back to normal speed";
             case Effect.Pause(String node) -> node + " resumes";
@@ -90,7 +86,8 @@ public final class FaultPhrases {
                         .orElse("dropped by a partition: " + message.src() + " cannot reach " + message.dest());
             case Effect.Crash(String node) -> node + " is down";
             case Effect.PowerLoss _ -> message.dest() + " is down";
-            default -> NodeChange.of(act.effect()).map(NodeChange::description).orElse("lost in the network");
+            case NodeChange change -> change.description();
+            default -> "lost in the network";
         };
     }
 
@@ -100,10 +97,8 @@ public final class FaultPhrases {
             case Cut _ -> "the partition dropped it";
             case Effect.Crash(String node) -> node + " was down";
             case Effect.PowerLoss _ -> "the power was off";
-            default ->
-                NodeChange.of(act.effect())
-                        .map(change -> change.node() + " was down")
-                        .orElse("the network lost it");
+            case NodeChange change -> change.node() + " was down";
+            default -> "the network lost it";
         };
     }
 

@@ -134,9 +134,7 @@ final class StuckPeriod {
     }
 
     private static boolean isRetirement(Effect effect) {
-        return NodeChange.of(effect)
-                .filter(change -> change.kind() == NodeChange.Kind.RETIRE)
-                .isPresent();
+        return effect instanceof NodeChange change && change.kind() == NodeChange.Kind.RETIRE;
     }
 
     private boolean takesOut(Effect fault, String node) {

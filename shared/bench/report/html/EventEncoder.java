@@ -327,15 +327,14 @@ final class EventEncoder {
     }
 
     private RunData.Fault fault(Act act) {
-        List<String> nodes = act.effect() instanceof Effect.OfNode effect ? List.of(effect.node()) : crashedBy(act);
-        Optional<NodeChange> change = NodeChange.of(act.effect());
+        List<String> nodes = switch (act.effect()) {
+            case Effect.OfNode effect -> List.of(effect.node());
+            case NodeChange change -> List.of(change.node());
+            default -> crashedBy(act);
+        };
+        String kind = act.effect() instanceof NodeChange change ? change.kind().word() : act.fault().word();
         return new RunData.Fault(
-                FaultPhrases.begin(act),
-                FaultPhrases.end(act),
-                change.map(made -> List.of(made.node())).orElse(nodes),
-                !crashedBy(act).isEmpty(),
-                change.map(made -> made.kind().word()).orElse(act.fault().word()),
-                cuts(act));
+                FaultPhrases.begin(act), FaultPhrases.end(act), nodes, !crashedBy(act).isEmpty(), kind, cuts(act));
     }
 
     private static Map<String, List<String>> cuts(Act act) {

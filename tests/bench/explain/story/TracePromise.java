@@ -258,7 +258,7 @@ public final class TracePromise {
         if (begun.isPresent()) {
             believed.removeIf(
                     old -> row.what().contains("in place of") && old.isPartition() && old.end() == row.timeMs());
-            begun.filter(fault -> NodeChange.of(fault.act().effect()).isEmpty()).ifPresent(believed::add);
+            begun.filter(fault -> !(fault.act().effect() instanceof NodeChange)).ifPresent(believed::add);
             return;
         }
         Optional<Interval> ended = believed.stream()
