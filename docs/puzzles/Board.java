@@ -122,7 +122,6 @@ final class Board {
         var game = new Game(this, probedNodes, trace, Game.Steps.OF_THE_GOAL);
         var lines = new ActiveLines(trace, code);
         trace.keepTimeBy(game::movesBegun);
-        trace.leaveStepsTo(() -> true); // It then skips the slow search for the lines that read fields.
         trace.subscribe(event -> {
             if (event.timeNanos() == moves.size()) {
                 lines.note(event);

@@ -19,13 +19,6 @@ public record Place(String file, int line) {
                 .map(frame -> new Place(frame.getFileName(), frame.getLineNumber())));
     }
 
-    /** Returns the lines of a node's own code on the calling thread's stack, the innermost first. */
-    static List<Place> stack() {
-        return STACK.walk(frames -> frames.filter(Place::isOfANode)
-                .map(frame -> new Place(frame.getFileName(), frame.getLineNumber()))
-                .toList());
-    }
-
     /** Returns whether the kernel's code for an rpc is nearer on the stack than any of a node's own. */
     static boolean isInRpc() {
         return STACK.walk(frames -> frames.takeWhile(frame -> !isOfANode(frame))

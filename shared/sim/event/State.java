@@ -142,7 +142,7 @@ final class State {
         return (ordered ? words : words.sorted()).toList();
     }
 
-    String word(Object value) {
+    private String word(Object value) {
         looked++;
         return switch (value) {
             case null -> "nothing";

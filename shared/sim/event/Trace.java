@@ -40,8 +40,6 @@ public final class Trace implements Recorder {
     /** Values looked at in nodes' states; from then on it notes no more changes, since that would take minutes. */
     private static final long MOST_LOOKED = 30_000_000;
 
-    private static final int MAX_DECISIONS_PER_TASK = 100;
-
     private final Map<Thread, Task> running = new HashMap<>(); // a task stays on its thread while it awaits
     private final Map<Thread, Task> unwinding = new HashMap<>();
     private final Map<String, State> states = new HashMap<>(); // of the nodes under test
@@ -51,16 +49,12 @@ public final class Trace implements Recorder {
     private long looked; // values in their states
     private final Map<Integer, Set<String>> fieldsSeen = new HashMap<>(); // by task
     private final Map<Integer, Set<Place>> linesRun = new HashMap<>(); // by task
-    private final Map<Integer, List<FieldRead>> fieldReads = new HashMap<>(); // by task
-    private final Map<Integer, List<Decision>> decisions = new HashMap<>(); // by task
-    private final Map<Integer, Integer> awaits = new HashMap<>(); // how many, by task
     private final Map<Place, Object> toldApart = new LinkedHashMap<>();
     private final List<Event.Changed> initialFields = new ArrayList<>();
     private final List<Timer> timers = new ArrayList<>();
     private final List<LabelChange> labelChanges = new ArrayList<>();
     private LongSupplier clock;
     private BooleanSupplier mayHaveChanged = () -> true;
-    private boolean recordsFieldReads = true;
     private long linesFromNanos;
     private boolean walksStacks = true;
     private int tasks;
@@ -132,12 +126,11 @@ public final class Trace implements Recorder {
     }
 
     /**
-     * Saves work when another recorder follows the nodes' code. The trace then has no {@link #fieldReads}, and compares a
-     * node's state only after the steps at which {@code hasSeenChange} holds.
+     * Saves work when another recorder follows the nodes' code. The trace then compares a node's state only after the
+     * steps at which {@code hasSeenChange} holds.
      */
     public void leaveStepsTo(BooleanSupplier hasSeenChange) {
         mayHaveChanged = hasSeenChange;
-        recordsFieldReads = false;
     }
 
     /** Passes each later event to {@code subscriber}, also when the trace itself has stopped recording. */
@@ -189,16 +182,6 @@ public final class Trace implements Recorder {
      */
     public List<Place> linesRun(int task) {
         return List.copyOf(linesRun.getOrDefault(task, Set.of()));
-    }
-
-    /** Returns a task's reads of fields, in order. They are recorded as long as states are. */
-    public List<FieldRead> fieldReads(int task) {
-        return List.copyOf(fieldReads.getOrDefault(task, List.of()));
-    }
-
-    /** Returns the branches at which a task skipped a store or a send, as far as {@link Probes#skipped} was told. */
-    public List<Decision> decisions(int task) {
-        return List.copyOf(decisions.getOrDefault(task, List.of()));
     }
 
     /** Returns the timers that the nodes set, in order. */
@@ -330,7 +313,6 @@ public final class Trace implements Recorder {
     /** What a task does at each of its lines. */
     private final class Steps implements Probes.Listener {
         private final Task task;
-        private final Map<String, Integer> readAfter = new HashMap<>(); // by field: the task's awaits before the read
 
         Steps(Task task) {
             this.task = task;
@@ -348,33 +330,6 @@ public final class Trace implements Recorder {
         @Override
         public void looked(String field) {
             fieldsSeen.computeIfAbsent(task.number, number -> new HashSet<>()).add(field);
-            Integer awaited = awaits.getOrDefault(task.number, 0);
-            if (recordsFieldReads && looksIntoNodes && !awaited.equals(readAfter.get(field))) {
-                readAfter.put(field, awaited);
-                fieldReads
-                        .computeIfAbsent(task.number, _ -> new ArrayList<>())
-                        .add(new FieldRead(events.size(), field, Place.stack()));
-            }
-        }
-
-        @Override
-        public void skipped(Probes.Branch branch, List<Object> operands) {
-            State state = states.get(task.node);
-            List<Decision> earlier = decisions.computeIfAbsent(task.number, _ -> new ArrayList<>());
-            if (state == null || earlier.size() >= MAX_DECISIONS_PER_TASK) {
-                return;
-            }
-            List<String> words =
-                    Probes.unobserved(() -> operands.stream().map(state::word).toList());
-            earlier.add(new Decision(
-                    events.size(),
-                    new Place(branch.file(), branch.line()),
-                    branch.condition(),
-                    words,
-                    branch.held(),
-                    branch.action(),
-                    branch.skipped(),
-                    new Place(branch.file(), branch.skippedLine())));
         }
 
         @Override
@@ -500,7 +455,6 @@ public final class Trace implements Recorder {
             if (!linesRun.containsKey(task.number) || clock.getAsLong() < linesFromNanos) {
                 look(task, null); // No probe has recorded the task's changes so far.
             }
-            awaits.merge(task.number, 1, Integer::sum);
             Optional<Place> place = here(task.node);
             place.ifPresent(line -> lastPlaces.put(task.number, line)); // where a timeout would be thrown
             add(new Event.Awaits(clock.getAsLong(), task.number, task.node, place));

@@ -1,21 +1,9 @@
 package sim.runtime;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.function.Supplier;
 
 /** Receives the calls of node code that was instrumented to report its steps, and passes them to a trace. */
 public final class Probes {
-    /** What a node can do with a value. */
-    public enum Action {
-        STORE,
-        SEND
-    }
-
-    /** A branch on {@code line} that skips {@code skipped}. The condition has {@code %s} for each operand. */
-    public record Branch(
-            String condition, boolean held, String file, int line, Action action, String skipped, int skippedLine) {}
-
     /** Observes one task. */
     public interface Listener {
         /** Called after a step that may have changed the node's state. */
@@ -26,9 +14,6 @@ public final class Probes {
 
         /** Called before the code of a line runs. */
         void reached(String file, int line);
-
-        /** Called when a branch skips a store or a send. */
-        void skipped(Branch branch, List<Object> operands);
 
         /** Called when {@code ==} or {@code !=} tells two strings or numbers apart although they are equal. */
         void toldApart(Object value, String file, int line);
@@ -78,22 +63,6 @@ public final class Probes {
         Listener listener = LISTENER.get();
         if (listener != null) {
             listener.reached(file, line);
-        }
-    }
-
-    public static void skipped(
-            Object[] operands,
-            String condition,
-            boolean held,
-            String file,
-            int line,
-            Action action,
-            String skipped,
-            int skippedLine) {
-        Listener listener = LISTENER.get();
-        if (listener != null) {
-            listener.skipped(
-                    new Branch(condition, held, file, line, action, skipped, skippedLine), Arrays.asList(operands));
         }
     }
 
