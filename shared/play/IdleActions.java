@@ -35,7 +35,9 @@ final class IdleActions {
             }
         }
         for (Action.InstantFault fault : plan.all(Action.InstantFault.class)) {
-            if (fault.timeNanos() < knownNanos && fault.effect() instanceof EarlyTimer early && missesItsTimer(early, fault.timeNanos(), replay)) {
+            if (fault.timeNanos() < knownNanos
+                    && fault.effect() instanceof EarlyTimer early
+                    && missesItsTimer(early, fault.timeNanos(), replay)) {
                 idle.add(fault);
             }
         }
@@ -59,7 +61,9 @@ final class IdleActions {
     private static boolean missesItsTimer(EarlyTimer early, long timeNanos, Replay replay) {
         long traceNanos = replay.traceNanos(timeNanos);
         return replay.trace().timerLog().periods().stream()
-                .filter(period -> period.node().equals(early.node()) && period.name().equals(early.timer()))
-                .noneMatch(period -> period.setNanos() <= traceNanos && traceNanos <= period.endNanos().orElse(Long.MAX_VALUE));
+                .filter(period ->
+                        period.node().equals(early.node()) && period.name().equals(early.timer()))
+                .noneMatch(period -> period.setNanos() <= traceNanos
+                        && traceNanos <= period.endNanos().orElse(Long.MAX_VALUE));
     }
 }

@@ -14,7 +14,6 @@ import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Script;
-import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.Nodes;
@@ -230,7 +229,7 @@ public final class Session {
      * operation that shows it, or else at the end of the run.
      */
     private long timeNanosOf(Anomaly anomaly) {
-        Optional<Violation> violation = Symptom.violationIn(anomaly);
+        Optional<Violation> violation = anomaly.symptom(Violation.class);
         if (violation.isPresent() && !violation.get().story().isEmpty()) {
             return violation.get().story().getLast().timeNanos() - latest.run().originNanos();
         }

@@ -2,9 +2,9 @@ package score;
 
 import bench.check.RunLimit;
 import bench.checker.Anomaly;
+import bench.checker.Symptom;
 import bench.explain.Obstacles;
 import bench.run.Outcome;
-import bench.run.Symptom;
 import bench.run.Trial;
 import bench.support.Spelling;
 import bench.support.UserError;

@@ -37,7 +37,7 @@ class DependencyTest {
         EDN("bench.edn", "bench.checker..", "bench.history", "node"),
         WORKLOAD("bench.workload", "bench.edn", "sim.fault", "bench.checker..", "bench.history", "node"),
         AUDIT("bench.audit", "bench.workload", "bench.checker..", "bench.history"),
-        STEPS("bench.steps", "bench.source", "sim.engine", "sim.event", "sim.runtime", "node"),
+        STEPS("bench.steps", "bench.checker", "bench.source", "sim.engine", "sim.event", "sim.runtime", "node"),
         TASK(
                 "bench.task",
                 "bench.steps",

@@ -52,7 +52,7 @@ class ForwardingLoopTest {
         Incidents.Failure failure = cluster.engine().incidents().failures().getFirst();
         String text = failure.text();
         assertTrue(text.contains("floods the network, probably by forwarding requests in a loop"), text);
-        assertEquals(NodeEnded.Reason.RUNAWAY, failure.reason());
+        assertEquals(NodeEnded.Reason.FLOOD, failure.reason());
         assertTrue(cluster.engine().network().traffic().all() < 30_000, text);
     }
 

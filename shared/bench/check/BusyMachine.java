@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.checker.AnomalyTrait;
+import bench.checker.Symptom;
 import bench.explain.Obstacles;
 import bench.explain.limits.MissedLimit;
 import bench.plan.Phase;
@@ -12,7 +13,6 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
 import bench.run.Ruling;
-import bench.run.Symptom;
 import bench.run.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,15 +62,8 @@ final class BusyMachine {
     /** Adds a line to the anomaly that fails the run. */
     private static Outcome noting(Outcome outcome, String line) {
         Anomaly found = outcome.gravest();
-        var noted = new Anomaly(
-                found.type(),
-                found.count(),
-                found.text() + "\n" + line,
-                found.severity(),
-                found.evidence(),
-                found.missedByMaelstrom());
         var anomalies = new ArrayList<>(outcome.anomalies());
-        anomalies.set(anomalies.indexOf(found), noted);
+        anomalies.set(anomalies.indexOf(found), found.withText(found.text() + "\n" + line));
         return outcome.withOnly(List.copyOf(anomalies));
     }
 
@@ -151,6 +144,6 @@ final class BusyMachine {
         return AnomalyTrait.LATE.appliesTo(anomaly.type())
                 || (AnomalyTrait.UNFINISHED.appliesTo(anomaly.type()) && !isMissingValue(anomaly))
                 || anomaly.type().equals(Limits.TOO_MANY_MESSAGES)
-                || anomaly.evidence().value() instanceof Symptom.Late;
+                || anomaly.has(Symptom.Late.class);
     }
 }

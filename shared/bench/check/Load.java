@@ -1,12 +1,11 @@
 package bench.check;
 
 import bench.checker.Anomaly;
-import bench.checker.Evidence;
+import bench.checker.Symptom;
 import bench.run.Outcome;
 import bench.workload.Client;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * How much a busy machine has slowed down a run.
@@ -15,7 +14,7 @@ import java.util.Optional;
  * @param longestStall the longest time for which the judge did not run at all
  * @param hadLongerWait whether the run's final wait was lengthened by {@link #waitFactor}
  */
-record Load(double slowdown, Duration longestStall, boolean hadLongerWait) {
+record Load(double slowdown, Duration longestStall, boolean hadLongerWait) implements Symptom {
     /** On two cores, a run by itself gives up to 1.3, and one busy loop per core about 2. */
     private static final double BUSY_SLOWDOWN = 1.5;
 
@@ -27,10 +26,6 @@ record Load(double slowdown, Duration longestStall, boolean hadLongerWait) {
 
     /** A tenth of the usual final wait. A shorter stall is no excuse for a missing value. */
     private static final Duration LONG_STALL = Duration.ofSeconds(1);
-
-    static Optional<Load> in(Anomaly anomaly) {
-        return anomaly.evidence().value() instanceof Load load ? Optional.of(load) : Optional.empty();
-    }
 
     boolean isBusy() {
         return isHeavy() || longestStall.compareTo(SHORT_STALL) >= 0;
@@ -61,6 +56,6 @@ record Load(double slowdown, Duration longestStall, boolean hadLongerWait) {
                 "the judge's own work took %.1f times its CPU time, and its longest stall was %d ms",
                 slowdown,
                 longestStall.toMillis());
-        return new Anomaly(Outcome.BUSY_MACHINE, 1, text, Anomaly.Severity.WARNS, Evidence.NONE.ofValue(this));
+        return Anomaly.warns(Outcome.BUSY_MACHINE, 1, text).with(this);
     }
 }

@@ -4,6 +4,7 @@ import bench.check.ConcurrentRuns.Turn;
 import bench.check.Plan.Batch;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
+import bench.checker.Symptom;
 import bench.plan.Mode;
 import bench.plan.Phase;
 import bench.plan.RunSeries;
@@ -14,7 +15,6 @@ import bench.run.Proof;
 import bench.run.Ruling;
 import bench.run.RunOptions;
 import bench.run.Strictness;
-import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.task.TaskWorkload;
@@ -80,7 +80,7 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
     private boolean floodsInLongerRun(Run small) {
         RunOptions longer = small.options().with(TIME_TO_SHOW_A_LOOP);
         return make(lenientTrial(longer), longer, small.seed())
-                .filter(run -> run.outcome().anomalies().stream().anyMatch(Symptom::isFlood))
+                .filter(run -> run.outcome().anomalies().stream().anyMatch(anomaly -> anomaly.has(Symptom.Flood.class)))
                 .isPresent();
     }
 
@@ -112,8 +112,9 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
             return Optional.empty();
         }
         var found = new ArrayList<>(made.get().anomalies());
-        Optional<Load> load =
-                found.stream().map(Load::in).flatMap(Optional::stream).findFirst();
+        Optional<Load> load = found.stream()
+                .flatMap(anomaly -> anomaly.symptom(Load.class).stream())
+                .findFirst();
         load.map(Load::asNote).ifPresent(found::remove);
         found.replaceAll(anomaly -> isNoteOnSource(anomaly, trial) ? Ruling.asNote(anomaly) : anomaly);
         var run = new Run(

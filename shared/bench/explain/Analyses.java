@@ -12,7 +12,6 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.Words;
 import bench.explain.waits.FailedRequests;
 import bench.explain.waits.Stall;
-import bench.run.Symptom;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +21,7 @@ final class Analyses {
 
     static Finding of(FailedRun run) {
         Optional<Finding> ofInvariant =
-                Symptom.isBrokenInvariant(run.anomaly()) ? BrokenInvariant.analyse(run.graph()) : Optional.empty();
+                run.anomaly().breaksInvariant() ? BrokenInvariant.analyse(run.graph()) : Optional.empty();
         return ofInvariant
                 .or(() -> Stall.analyse(run))
                 .or(() -> FailedRequests.analyse(run))

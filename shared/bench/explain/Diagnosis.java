@@ -15,7 +15,6 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.pitfall.Pitfall;
-import bench.run.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +69,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
             why.set(0, problem());
         }
         List<Line> events = Timeline.of(run, finding, heading.shrunk() != null);
-        boolean isLimited = !Symptom.isBrokenInvariant(run.anomaly());
+        boolean isLimited = !run.anomaly().breaksInvariant();
         while (isLimited && why.size() > 1 && !fits(explanation(heading, events, why, ""))) {
             why.removeLast();
         }

@@ -1,5 +1,6 @@
 package bench.explain;
 
+import bench.checker.Symptom;
 import bench.explain.Diagnosis.Heading;
 import bench.explain.Explanation.Shrunk;
 import bench.explain.experiment.Experiment;
@@ -21,7 +22,6 @@ import bench.explain.waits.Stall;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
-import bench.run.Symptom;
 import bench.shrink.Shrinker;
 import bench.slice.Recording;
 import bench.source.NodeSource;
@@ -129,8 +129,9 @@ public final class Investigation {
     private Optional<Found> explainStall(String subject, Failure failure, String replay) throws SourceProblem {
         Optional<FailedRun> run =
                 failure.outcome().violation().isPresent() ? Optional.empty() : StallReplay.of(failure, replays);
-        Optional<Finding> finding =
-                Symptom.isFlood(failure.outcome().gravest()) ? run.map(Analyses::of) : run.flatMap(Stall::analyse);
+        Optional<Finding> finding = failure.outcome().gravest().has(Symptom.Flood.class)
+                ? run.map(Analyses::of)
+                : run.flatMap(Stall::analyse);
         if (finding.isEmpty()) {
             return Optional.empty();
         }
@@ -222,7 +223,7 @@ public final class Investigation {
         var graph = EventGraph.of(traced.outcome().history(), traced.trace(), traced.recording());
         var anomaly = traced.outcome().failure(type).orElseThrow();
         // Nodes can break an invariant without any client, so there the background must not be left out.
-        boolean needsIdleRun = traced.trace().looksIntoNodes() && !Symptom.isBrokenInvariant(anomaly);
+        boolean needsIdleRun = traced.trace().looksIntoNodes() && !anomaly.breaksInvariant();
         var idle = needsIdleRun ? idle(shrunk.failure()) : Optional.<EventGraph>empty();
         var run = new FailedRun(anomaly, graph, idle);
 
@@ -268,7 +269,7 @@ public final class Investigation {
         }
         TracedRun probed = record(failure, newTrace(failure), false);
         if ((isLong(failure) || !probed.trace().looksIntoNodes())
-                && Symptom.isBrokenInvariant(failure.outcome().gravest())) {
+                && failure.outcome().gravest().breaksInvariant()) {
             probed = record(
                     failure,
                     Trace.withLinesFrom(probed.trace().events().getLast().timeNanos() - DETAILED_END_NANOS),

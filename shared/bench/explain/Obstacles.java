@@ -1,9 +1,9 @@
 package bench.explain;
 
 import bench.checker.AnomalyTrait;
+import bench.checker.Symptom;
 import bench.run.Outcome;
 import bench.run.Simulation;
-import bench.run.Symptom;
 import java.util.Optional;
 
 /** The failures that cannot be explained by looking at a run. */
@@ -38,10 +38,10 @@ public final class Obstacles {
             if (outcome.trace().isPresent()) {
                 return Optional.of("the judge cannot see into a process; see the line above and the node's log");
             }
-            if (Symptom.of(gravest).orElse(null) instanceof Symptom.Runaway && !Symptom.isFlood(gravest)) {
+            if (gravest.has(Symptom.Runaway.class) || gravest.has(Symptom.FullHeap.class)) {
                 return Optional.of("shrinking would repeat this slow failure many times; see the line above");
             }
-            if (Symptom.isFullDisk(gravest)) {
+            if (gravest.has(Symptom.FullDisk.class)) {
                 return Optional.of("the judge does not trace a full disk; see the line above");
             }
         }

@@ -1,6 +1,7 @@
 package bench.explain;
 
 import bench.checker.Anomaly;
+import bench.checker.Symptom;
 import bench.explain.experiment.Replays;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.FailedRun;
@@ -8,7 +9,6 @@ import bench.explain.waits.Stall;
 import bench.history.History;
 import bench.history.Operation;
 import bench.run.Failure;
-import bench.run.Symptom;
 import bench.slice.Recording;
 import bench.source.SourceProblem;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class StallReplay {
         Anomaly anomaly = failure.outcome().gravest();
         Optional<Operation<?>> witness =
                 Stall.witness(anomaly, failure.outcome().history());
-        if (witness.isEmpty() && !Symptom.isFlood(anomaly)) {
+        if (witness.isEmpty() && !anomaly.has(Symptom.Flood.class)) {
             return Optional.empty();
         }
         return new StallReplay(witness, new FloodOnset(failure.outcome().history()))

@@ -2,6 +2,7 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
+import bench.checker.Symptom;
 import bench.checker.election.CalmPeriod;
 import bench.history.History;
 import bench.history.Op;
@@ -175,8 +176,9 @@ public final class Failover {
                 last.node(),
                 last.invocation().when(),
                 Op.error(error));
-        Evidence evidence = Evidence.of(last.invocation()).ofValue(new Symptom.NoFailover(error.code()));
-        return new Anomaly(NO_FAILOVER, outage.failures().size(), text, Anomaly.Severity.FAILS, evidence);
+        Evidence evidence = Evidence.of(last.invocation());
+        return new Anomaly(NO_FAILOVER, outage.failures().size(), text, Anomaly.Severity.FAILS, evidence)
+                .with(new Symptom.NoFailover(error.code()));
     }
 
     private static String condition(String node, Duration time, FaultSchedule faults) {

@@ -1,6 +1,7 @@
 package bench.run;
 
 import bench.checker.Anomaly;
+import bench.checker.Symptom;
 import bench.source.Nodes;
 import bench.task.TaskWorkload;
 import bench.workload.Options;
@@ -46,9 +47,7 @@ public record MessageBudget(double serverMessages) {
 
     /** Whether a budget ended this run, so that its counts are those of its beginning. */
     public static boolean stopped(Outcome outcome) {
-        return outcome.anomalies().stream()
-                .flatMap(anomaly -> Symptom.of(anomaly).stream())
-                .anyMatch(Symptom.OverBudget.class::isInstance);
+        return outcome.anomalies().stream().anyMatch(anomaly -> anomaly.has(Symptom.OverBudget.class));
     }
 
     /**

@@ -2,6 +2,7 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
+import bench.checker.Symptom;
 import bench.history.History;
 import bench.history.Op;
 import bench.workload.Options;

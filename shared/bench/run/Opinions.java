@@ -5,10 +5,12 @@ import bench.checker.AnomalyTrait;
 import bench.checker.Checker;
 import bench.checker.Evidence;
 import bench.checker.Findings;
+import bench.checker.Symptom;
 import bench.checker.Tally;
 import bench.history.History;
 import bench.history.Op;
 import bench.run.Judge.Opinion;
+import bench.steps.Violation;
 import bench.task.Task;
 import bench.task.TaskWorkload;
 import bench.workload.JepsenModel;
@@ -158,7 +160,7 @@ public final class Opinions {
         }
         // A run that ends at the broken rule cannot tell whether Maelstrom would accept the rest.
         run.violation()
-                .map(Symptom::brokenRule)
+                .map(Violation::asAnomaly)
                 .map(broken -> run.endedAtBrokenRule() ? broken.strict() : broken)
                 .ifPresent(anomalies::addFirst);
         run.unjudgedSteps().ifPresent(remarks::add);
@@ -193,6 +195,7 @@ public final class Opinions {
                                     ? new Symptom.Late().fails(Outcome.NODE_FAILURE, failure.text())
                                     : Anomaly.fails(Outcome.NODE_FAILURE, 1, failure.text());
                         case RUNAWAY -> new Symptom.Runaway().fails(Outcome.NODE_FAILURE, failure.text());
+                        case FLOOD -> new Symptom.Flood().fails(Outcome.NODE_FAILURE, failure.text());
                         case FULL_DISK -> new Symptom.FullDisk().fails(Outcome.NODE_FAILURE, failure.text());
                         case INVARIANT -> new Symptom.BrokenInvariant().fails(Outcome.NODE_FAILURE, failure.text());
                     });
@@ -204,10 +207,7 @@ public final class Opinions {
 
     /** For Maelstrom, a malformed reply is only an operation that did not succeed, so the other rules decide. */
     private void noteMalformedReplies() {
-        run.malformed()
-                .map(reply -> new Anomaly(
-                        reply.type(), reply.count(), reply.text(), Anomaly.Severity.WARNS, reply.evidence(), true))
-                .ifPresent(anomalies::add);
+        run.malformed().map(reply -> reply.with(Anomaly.Severity.WARNS, true)).ifPresent(anomalies::add);
     }
 
     private void checkRecovery(Stress stress) {

@@ -2,6 +2,7 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.checker.Findings;
+import bench.checker.Symptom;
 import bench.history.History;
 import bench.source.Reserve;
 import bench.workload.Workload;
@@ -13,8 +14,6 @@ import java.util.stream.Stream;
 
 /** Turns a run that fills the heap into a failure of its nodes. */
 public final class OutOfMemory {
-    private static final String MESSAGE = "the memory is full";
-
     private OutOfMemory() {}
 
     /** Also looks at the causes, because the JVM wraps the error if it was linking a class. */
@@ -25,7 +24,7 @@ public final class OutOfMemory {
 
     /** Whether the heap filled up during this run. Another run at the same time may have filled it. */
     public static boolean ended(Outcome outcome) {
-        return outcome.anomalies().stream().anyMatch(anomaly -> anomaly.text().startsWith(MESSAGE));
+        return outcome.anomalies().stream().anyMatch(anomaly -> anomaly.has(Symptom.FullHeap.class));
     }
 
     /** Returns what {@code run} returns, or a failure if it runs out of memory. */
@@ -41,10 +40,10 @@ public final class OutOfMemory {
         }
         var history = new History<A>(List.of());
         Findings findings = workload.checker(trial.options()).check(history);
-        String text = MESSAGE + " (" + (Runtime.getRuntime().maxMemory() >> 20)
+        String text = "the memory is full (" + (Runtime.getRuntime().maxMemory() >> 20)
                 + " MB). Check whether the nodes' state or messages grow without bound. If not, use a smaller run, or"
                 + " allow more memory with JAVA_TOOL_OPTIONS=-Xmx8g";
-        Anomaly anomaly = new Symptom.Runaway().fails(Outcome.NODE_FAILURE, text);
+        Anomaly anomaly = new Symptom.FullHeap().fails(Outcome.NODE_FAILURE, text);
         var opinion = new Judge.Opinion(findings, List.of(anomaly), findings.vacuous());
         return Optional.of(new Outcome(seed, history, opinion, new Outcome.Stats(0, 0, 0, 0, 0, 0), List.of()));
     }

@@ -109,7 +109,7 @@ public record Outcome(
     /** Returns the step that broke a rule. */
     public Optional<Violation> violation() {
         return anomalies().stream()
-                .flatMap(anomaly -> Symptom.violationIn(anomaly).stream())
+                .flatMap(anomaly -> anomaly.symptom(Violation.class).stream())
                 .findFirst();
     }
 

@@ -2,6 +2,7 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.checker.Findings;
+import bench.steps.Violation;
 import bench.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ public record Preview(Outcome outcome, long originNanos, long setUpNanos, long e
 
     private static Outcome unjudged(long seed, WorkloadRun<?> run) {
         List<Anomaly> anomalies = Stream.concat(
-                        run.violation().map(Symptom::brokenRule).map(Anomaly::strict).stream(),
+                        run.violation().map(Violation::asAnomaly).map(Anomaly::strict).stream(),
                         run.malformed().stream())
                 .toList();
         var opinion = new Judge.Opinion(

@@ -61,12 +61,12 @@ public record Ruling(List<Anomaly> anomalies, List<String> notes) {
     }
 
     public static Anomaly asNote(Anomaly found) {
-        return new Anomaly(found.type(), found.count(), found.text(), Severity.WARNS, found.evidence());
+        return found.with(Severity.WARNS, false);
     }
 
     /** Only the task forbids this anomaly, and Maelstrom does not know the task. */
     private static Anomaly asBreach(Anomaly found) {
         boolean isMissed = !MUTED_BY_MAELSTROM.contains(found.type());
-        return new Anomaly(found.type(), found.count(), found.text(), Severity.FAILS, found.evidence(), isMissed);
+        return found.with(Severity.FAILS, isMissed);
     }
 }

@@ -1,12 +1,13 @@
 package bench.shrink;
 
+import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
+import bench.checker.Symptom;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.Script.Cue;
 import bench.run.Stress;
-import bench.run.Symptom;
 import bench.steps.Violation;
 import bench.workload.Options;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class SameFailure {
         this.symptom = original.outcome().anomalies().stream()
                 .filter(found -> found.type().equals(anomaly))
                 .findFirst()
-                .flatMap(Symptom::of);
+                .flatMap(Anomaly::symptom);
     }
 
     Failure original() {
@@ -47,7 +48,7 @@ final class SameFailure {
     }
 
     boolean breaksInvariant() {
-        return symptom.orElse(null) instanceof Symptom.BrokenInvariant;
+        return symptom.filter(Symptom::breaksInvariant).isPresent();
     }
 
     boolean isUnavailability() {
@@ -80,7 +81,12 @@ final class SameFailure {
                 && outcome.anomalies().stream()
                         .anyMatch(found -> found.type().equals(anomaly)
                                 && found.severity() == Severity.FAILS
-                                && Symptom.of(found).equals(symptom));
+                                && hasSameSymptom(found));
+    }
+
+    /** A smaller run breaks the same step rule at another step, so those symptoms are not equal. */
+    private boolean hasSameSymptom(Anomaly found) {
+        return found.has(Violation.class) || found.symptom().equals(symptom);
     }
 
     /**

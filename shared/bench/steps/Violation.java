@@ -1,5 +1,7 @@
 package bench.steps;
 
+import bench.checker.Anomaly;
+import bench.checker.Symptom;
 import java.util.List;
 import java.util.Optional;
 import sim.engine.Envelope;
@@ -11,7 +13,7 @@ import sim.event.Place;
  * @param fact what the step did, as a sentence
  * @param story the steps that led there, and last the step itself. Only a traced run has them.
  */
-public record Violation(StepRule rule, String fact, List<Note> story) {
+public record Violation(StepRule rule, String fact, List<Note> story) implements Symptom {
     /**
      * One effect of a node's task.
      *
@@ -43,6 +45,15 @@ public record Violation(StepRule rule, String fact, List<Note> story) {
     }
 
     public record Frame(String method, Place place) {}
+
+    @Override
+    public boolean breaksInvariant() {
+        return true;
+    }
+
+    public Anomaly asAnomaly() {
+        return Anomaly.warns(StepRule.ANOMALY, 1, fact + " " + citation()).with(this);
+    }
 
     /** Returns a line such as "Rule: a node's term never decreases (chapter 8a)." */
     public String citation() {

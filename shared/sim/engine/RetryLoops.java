@@ -110,7 +110,7 @@ public final class RetryLoops {
                 .computeIfAbsent(key, _ -> new HashMap<>())
                 .merge(request, new Attempts(1, nowNanos), Attempts::plus);
         if (isOvertime && nowNanos - attempts.sinceNanos() > MIN_DURATION.toNanos() && isSuspect(attempts)) {
-            throw NodeEnded.runaway("floods the network by retrying in a loop: one handler has sent " + key.store()
+            throw NodeEnded.flood("floods the network by retrying in a loop: one handler has sent " + key.store()
                     + " " + attempts.count() + " cas requests for key " + key.name() + ", which nobody has changed for "
                     + MIN_DURATION.toSeconds() + " s");
         }

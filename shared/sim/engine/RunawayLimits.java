@@ -36,7 +36,7 @@ final class RunawayLimits {
             clientRequests++;
         }
         if (count > BASE_MESSAGES && count > maxMessages()) {
-            throw NodeEnded.runaway("floods the network: it has sent more than " + maxMessages()
+            throw NodeEnded.flood("floods the network: it has sent more than " + maxMessages()
                     + " messages, the last one " + latest.message().type() + " to " + latest.dest());
         }
     }
@@ -60,7 +60,7 @@ final class RunawayLimits {
     void checkForwarding(WaitingHandlers handlers, Message request) {
         long limit = BASE_WAITING_HANDLERS + nodeCount * clientRequests;
         if (handlers.count() > limit && loop.nanoTime() - handlers.sinceNanos() > BRIEF_BACKLOG_NANOS) {
-            throw NodeEnded.runaway("floods the network, probably by forwarding requests in a loop: "
+            throw NodeEnded.flood("floods the network, probably by forwarding requests in a loop: "
                     + handlers.count() + " requests from nodes are waiting for its reply, and it sends another "
                     + request.type() + " to " + request.dest());
         }

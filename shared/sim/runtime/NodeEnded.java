@@ -11,8 +11,10 @@ public final class NodeEnded extends Error {
     public enum Reason {
         /** It did something that no node may do, such as starting a thread. */
         MISCONDUCT,
-        /** It would loop, block or send for ever. Detecting that takes seconds. */
+        /** It would loop or block for ever. Detecting that takes seconds. */
         RUNAWAY,
+        /** It would send messages for ever. */
+        FLOOD,
         /** Its files have outgrown the quota. */
         FULL_DISK,
         /** An assertion failed, or it contradicted what a node had declared. */
@@ -32,6 +34,10 @@ public final class NodeEnded extends Error {
 
     public static NodeEnded runaway(String why) {
         return new NodeEnded(why, Reason.RUNAWAY);
+    }
+
+    public static NodeEnded flood(String why) {
+        return new NodeEnded(why, Reason.FLOOD);
     }
 
     public Reason reason() {

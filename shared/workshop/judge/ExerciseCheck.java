@@ -11,6 +11,7 @@ import bench.check.Run;
 import bench.check.StopRule;
 import bench.check.Subject;
 import bench.check.Target;
+import bench.checker.Symptom;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
 import bench.explain.Obstacles;
@@ -26,7 +27,6 @@ import bench.report.html.Reports;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Stage;
-import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
@@ -177,7 +177,7 @@ public final class ExerciseCheck {
         mayHaveDamagedJvm |= checked.outcomes()
                 .filter(Outcome::hasNodeFailure)
                 .map(Outcome::gravest)
-                .anyMatch(failure -> !Symptom.isBrokenInvariant(failure) && !Symptom.isFullDisk(failure));
+                .anyMatch(failure -> !failure.breaksInvariant() && !failure.has(Symptom.FullDisk.class));
         return checked;
     }
 

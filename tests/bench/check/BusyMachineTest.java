@@ -7,6 +7,7 @@ import static testing.Texts.assertContains;
 
 import bench.checker.Anomaly;
 import bench.checker.Findings;
+import bench.checker.Symptom;
 import bench.history.History;
 import bench.plan.Phase;
 import bench.plan.RunKind;
@@ -18,7 +19,6 @@ import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
 import bench.run.RunOptions;
-import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
 import java.time.Duration;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.check.Plan.Batch;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
+import bench.checker.Symptom;
 import bench.history.History;
 import bench.plan.Phase;
 import bench.plan.SeedChoice;
@@ -15,7 +16,6 @@ import bench.run.Limits;
 import bench.run.MessageBudget;
 import bench.run.OperationCounts;
 import bench.run.Outcome;
-import bench.run.Symptom;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -76,7 +76,7 @@ class EarlyVerdictTest {
             if (length == 20) {
                 found = List.of();
             } else if (length == 40 && isEndless) {
-                found = List.of(new Symptom.Runaway().fails(Outcome.NODE_FAILURE, "n0 floods the network"));
+                found = List.of(new Symptom.Flood().fails(Outcome.NODE_FAILURE, "n0 floods the network"));
             }
             var opinion = new Judge.Opinion(Findings.of(found, null), found, null);
             var stats = new Outcome.Stats(1, 0, 0, 0, 0, 0);

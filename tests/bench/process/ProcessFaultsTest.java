@@ -10,11 +10,11 @@ import static testing.Texts.assertContains;
 
 import bench.check.ProcessRunner;
 import bench.checker.Anomaly;
+import bench.checker.Symptom;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.ProcessFaults;
 import bench.run.ProcessRun;
-import bench.run.Symptom;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Options;
@@ -159,7 +159,7 @@ class ProcessFaultsTest {
                 .orElseThrow();
 
         assertEquals(List.of("node failure", "silent nodes", "busy machine"), anomalyTypes(outcome));
-        assertEquals(Optional.of(new Symptom.Late()), Symptom.of(outcome.gravest()));
+        assertEquals(Optional.of(new Symptom.Late()), outcome.gravest().symptom());
     }
 
     @Test

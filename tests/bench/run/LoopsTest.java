@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.checker.Anomaly;
+import bench.checker.Symptom;
 import bench.explain.FloodOnset;
 import cli.Check;
 import java.time.Duration;
@@ -69,7 +70,7 @@ class LoopsTest {
     void aHandlerThatRetriesForEverIsStopped() {
         Outcome outcome = run(TRIAL, node -> node.spin(FOR_EVER));
 
-        assertTrue(Symptom.isFlood(outcome.gravest()));
+        assertTrue(outcome.gravest().has(Symptom.Flood.class));
         assertContains(outcome.gravest().text(), "key \"lock\", which nobody has changed for 70 s");
     }
 

@@ -1,5 +1,6 @@
 package bench.explain.waits;
 
+import bench.checker.Symptom;
 import bench.explain.finding.Cause;
 import bench.explain.finding.DecidingSteps;
 import bench.explain.finding.Facts;
@@ -15,7 +16,6 @@ import bench.run.Failover;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.Refusals;
-import bench.run.Symptom;
 import bench.workload.AuditVerdict;
 import bench.workload.MembershipWorkload;
 import java.util.Comparator;
@@ -156,7 +156,7 @@ public final class FailedRequests {
     }
 
     private boolean isOfTheKindThatNeverSucceeds(TracedOperation operation) {
-        return Symptom.of(run.anomaly()).orElse(null) instanceof Symptom.NeverOk kind
+        return run.anomaly().symptom().orElse(null) instanceof Symptom.NeverOk kind
                 && operation.operation().invocation().f().equals(kind.operation());
     }
 

@@ -2,6 +2,7 @@ package bench.explain.waits;
 
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
+import bench.checker.Symptom;
 import bench.explain.finding.Facts;
 import bench.explain.finding.Finding;
 import bench.explain.graph.EventGraph;
@@ -9,7 +10,6 @@ import bench.explain.graph.FailedRun;
 import bench.explain.graph.TracedMessage;
 import bench.history.History;
 import bench.history.Operation;
-import bench.run.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class Stall {
     }
 
     private static boolean shows(Anomaly anomaly, Operation<?> operation) {
-        if (Symptom.of(anomaly).orElse(null) instanceof Symptom.NeverOk kind) {
+        if (anomaly.symptom().orElse(null) instanceof Symptom.NeverOk kind) {
             return operation.invocation().f().equals(kind.operation());
         }
         List<Integer> lines = anomaly.evidence().lines();
@@ -59,7 +59,7 @@ public final class Stall {
     public static Optional<Finding> analyse(FailedRun run) {
         EventGraph graph = run.graph();
         var facts = new Facts(graph);
-        if (Symptom.isFlood(run.anomaly())) {
+        if (run.anomaly().has(Symptom.Flood.class)) {
             reportFlood(graph, facts);
         } else {
             StuckPeriod.of(run)

@@ -332,9 +332,16 @@ final class EventEncoder {
             case NodeChange change -> List.of(change.node());
             default -> crashedBy(act);
         };
-        String kind = act.effect() instanceof NodeChange change ? change.kind().word() : act.fault().word();
+        String kind = act.effect() instanceof NodeChange change
+                ? change.kind().word()
+                : act.fault().word();
         return new RunData.Fault(
-                FaultPhrases.begin(act), FaultPhrases.end(act), nodes, !crashedBy(act).isEmpty(), kind, cuts(act));
+                FaultPhrases.begin(act),
+                FaultPhrases.end(act),
+                nodes,
+                !crashedBy(act).isEmpty(),
+                kind,
+                cuts(act));
     }
 
     private static Map<String, List<String>> cuts(Act act) {
