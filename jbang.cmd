@@ -19,7 +19,7 @@ if "%READY%" == "help" goto help
 rem An alias of this repository means the same in every folder.
 if defined ALIAS set PREFIX=run "-R=-Dbench.root=%~dp0." --catalog "%~dp0jbang-catalog.json"
 rem For a mistyped verb or stage the bench suggests the right one.
-if defined MISTYPED set PREFIX=run "-R=-Dbench.root=%~dp0." "%~dp0shared\bench\Bench.java"
+if defined MISTYPED set PREFIX=run "-R=-Dbench.root=%~dp0." "%~dp0shared\cli\Bench.java"
 if defined INSTALLED goto installed
 
 set "JBANG_RUNTIME_SHELL=cmd"

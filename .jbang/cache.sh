@@ -130,7 +130,7 @@ build() {
 # Sets $builder to the function that puts the jars of $source and their `args` into $work.
 choose_builder() {
   . "$root/.jbang/judge.sh"
-  if [ -n "$is_archive" ] && [ "$source" = "$root/shared/bench/Bench.java" ]; then
+  if [ -n "$is_archive" ] && [ "$source" = "$root/shared/cli/Bench.java" ]; then
     builder=copy_compiled_judge
   elif [ -n "$is_node" ] && { [ -n "$is_archive" ] || jbang_would_fail; }; then
     builder=build_with_judge

@@ -179,7 +179,7 @@ Confirm-Java
 if (Test-Path -LiteralPath "$PSScriptRoot\..\lib\judge.args") {
     if (-not $jdk) { Fail "found only JDK $(Get-Release $older), in $older. $how" }
     $alias = $aliases | Where-Object { $_.Name -ceq $env:FIRST }
-    if ($alias.Value.script -ne 'shared/bench/Bench.java') {
+    if ($alias.Value.script -ne 'shared/cli/Bench.java') {
         Fail """$env:FIRST"" is not a verb of the offline archive on Windows. Run jbang.cmd to list the verbs."
     }
     "JAVA_HOME=$jdk"

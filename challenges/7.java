@@ -12,7 +12,7 @@
 //DEPS org.slf4j:slf4j-simple:2.0.20
 //DEPS org.apache.kafka:kafka-clients:4.4.0
 //SOURCES ../shared/broker/package-info.java
-//SOURCES ../shared/org/apache/ratis/util/AtomicFileOutputStream.java
+//SOURCES ../shared/broker/patch/org/apache/ratis/util/AtomicFileOutputStream.java
 //RUNTIME_OPTIONS --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
 //RUNTIME_OPTIONS -XX:+ExitOnOutOfMemoryError -XX:MaxDirectMemorySize=1g
 //MAIN BrokerMain

@@ -16,16 +16,12 @@
 //SOURCES ../../shared/sim/**.${part.Core:java}
 //SOURCES ../../shared/bench/**/*.${part.Core:java}
 //SOURCES ../../shared/junit/*.${part.Core:java}
-//SOURCES ../../shared/tools/library/*.${part.Core:java}
-//SOURCES ../../shared/play/*.${part.Core:java}
-//SOURCES ../../shared/brokercheck/*.${part.Core:java}
+//SOURCES ../../shared/junit/library/*.${part.Core:java}
+//SOURCES ../../shared/broker/check/*.${part.Core:java}
 //SOURCES ../../shared/workshop/**.${part.Core:java}
 //SOURCES ../../shared/tools/dist/*.${part.Core:java}
-//SOURCES ../../shared/gallery/*.${part.Core:java}
 //SOURCES ../../shared/tools/measure/**.${part.Core:java}
-//SOURCES ../../shared/notebook/*.${part.Core:java}
-//SOURCES ../../shared/plot/*.${part.Core:java}
-//SOURCES ../../shared/score/*.${part.Core:java}
+//SOURCES ../../shared/score/**.${part.Core:java}
 //SOURCES ../../shared/tools/soak/*.${part.Core:java}
 
 // The kernel, the simulator, the judge and its clients: everything below the command line.

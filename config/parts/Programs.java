@@ -22,19 +22,28 @@
 //DEPS com.palantir.javaformat:palantir-java-format:2.103.0
 //SOURCES Core.java
 //SOURCES ../../shared/cli/*.${part.Programs:java}
-//SOURCES ../../shared/testnode/*.${part.Programs:java}
-//SOURCES ../../shared/broker/**.${part.Programs:java}
-//SOURCES ../../shared/kafkaclient/*.${part.Programs:java}
-//SOURCES ../../shared/tools/benchmark/*.${part.Programs:java}
-//SOURCES ../../shared/tools/catalog/*.${part.Programs:java}
+//SOURCES ../../shared/junit/testnode/*.${part.Programs:java}
+//SOURCES ../../shared/broker/*.${part.Programs:java}
+//SOURCES ../../shared/broker/api/*.${part.Programs:java}
+//SOURCES ../../shared/broker/core/*.${part.Programs:java}
+//SOURCES ../../shared/broker/http/*.${part.Programs:java}
+//SOURCES ../../shared/broker/kafka/*.${part.Programs:java}
+//SOURCES ../../shared/broker/membership/*.${part.Programs:java}
+//SOURCES ../../shared/broker/metadata/*.${part.Programs:java}
+//SOURCES ../../shared/broker/raft/*.${part.Programs:java}
+//SOURCES ../../shared/broker/storage/*.${part.Programs:java}
+//SOURCES ../../shared/broker/testhook/*.${part.Programs:java}
+//SOURCES ../../shared/broker/kafkaclient/*.${part.Programs:java}
+//SOURCES ../../shared/broker/benchmark/*.${part.Programs:java}
+//SOURCES ../../shared/cli/catalog/*.${part.Programs:java}
 //SOURCES ../../shared/tools/format/*.${part.Programs:java}
-//SOURCES ../../shared/tools/install/*.${part.Programs:java}
+//SOURCES ../../shared/junit/install/*.${part.Programs:java}
 //SOURCES ../../shared/tools/lint/*.${part.Programs:java}
 //SOURCES ../../docs/site/*.${part.Programs:java}
 //SOURCES ../../docs/scenarios/*.${part.Programs:java}
 //SOURCES ../../docs/puzzles/*.${part.Programs:java}
 // This replaces a class of a library. JBang puts libraries before parts, so the tests compile it again:
-//SOURCES ../../shared/org/**.java
+//SOURCES ../../shared/broker/patch/**.java
 
 // Everything above Core that the tests call: the verbs, the broker and the site builder.
 // .jbang/parts.sh explains this file.

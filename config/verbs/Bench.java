@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../shared/bench/Bench?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../shared/cli/Bench?java
 //RUNTIME_OPTIONS -Dcatalog.main=cli.Bench
-//MAIN tools.catalog.CatalogMain
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../docs/comparison/BenchBroker?java
-//RUNTIME_OPTIONS -Dcatalog.main=comparison.BenchBroker
-//MAIN tools.catalog.CatalogMain
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../shared/broker/benchmark/comparison/BenchBroker?java
+//RUNTIME_OPTIONS -Dcatalog.main=broker.benchmark.comparison.BenchBroker
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

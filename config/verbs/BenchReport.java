@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../docs/browser/BenchReport?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../docs/browser/BenchReport?java
 //RUNTIME_OPTIONS -Dcatalog.main=browser.BenchReport
-//MAIN tools.catalog.CatalogMain
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../docs/site/Book?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../docs/site/Book?java
 //RUNTIME_OPTIONS -Dcatalog.main=site.Book
-//MAIN tools.catalog.CatalogMain
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

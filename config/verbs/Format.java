@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../shared/tools/format/Format?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../shared/tools/format/Format?java
 //RUNTIME_OPTIONS -Dcatalog.main=tools.format.Format
-//MAIN tools.catalog.CatalogMain
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

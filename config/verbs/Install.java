@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../shared/tools/install/Install?java
-//RUNTIME_OPTIONS -Dcatalog.main=tools.install.Install
-//MAIN tools.catalog.CatalogMain
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../shared/junit/install/Install?java
+//RUNTIME_OPTIONS -Dcatalog.main=junit.install.Install
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

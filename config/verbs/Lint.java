@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../shared/tools/lint/Lint?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../shared/tools/lint/Lint?java
 //RUNTIME_OPTIONS -Dcatalog.main=tools.lint.Lint
-//MAIN tools.catalog.CatalogMain
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

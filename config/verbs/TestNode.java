@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../shared/testnode/TestNode?java
-//RUNTIME_OPTIONS -Dcatalog.main=testnode.TestNode
-//MAIN tools.catalog.CatalogMain
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../shared/junit/testnode/TestNode?java
+//RUNTIME_OPTIONS -Dcatalog.main=junit.testnode.TestNode
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

@@ -1,5 +1,5 @@
-//SOURCES ../../shared/tools/catalog/CatalogMain.java ../../tests/Tests?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../tests/Tests?java
 //RUNTIME_OPTIONS -Dcatalog.main=Tests
-//MAIN tools.catalog.CatalogMain
+//MAIN cli.catalog.CatalogMain
 
 // The package tools.catalog explains this file.

@@ -3,7 +3,7 @@
 //SOURCES *.java
 //SOURCES ../puzzles/*.java
 // The simulator, the loader of nodes and the report, as `install` gives them to a test:
-//SOURCES ../../shared/tools/install/Install.java
+//SOURCES ../../shared/junit/install/Install.java
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //MAIN scenarios.Scenarios
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import notebook.Draft;
+import workshop.notebook.Draft;
 
 /**
  * The files of a workspace that its notebook may show. The course's files are never among them, and neither is the given

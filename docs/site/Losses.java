@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import plot.Axis;
-import plot.Chart;
-import plot.Point;
-import plot.Point.Tone;
+import score.plot.Axis;
+import score.plot.Chart;
+import score.plot.Point;
+import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import notebook.WriteUp;
+import workshop.notebook.WriteUp;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import score.Row;

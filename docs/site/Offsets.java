@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import plot.Axis;
-import plot.Chart;
-import plot.Point;
-import plot.Point.Tone;
+import score.plot.Axis;
+import score.plot.Chart;
+import score.plot.Point;
+import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How a log grows, and how far each of its readers has come. */

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import plot.Axis;
-import plot.Chart;
-import plot.Point;
-import plot.Point.Tone;
+import score.plot.Axis;
+import score.plot.Chart;
+import score.plot.Point;
+import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How many operations nodes answer from second to second, with the times shaded at which the network was cut. */

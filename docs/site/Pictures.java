@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import plot.BarPicture;
-import plot.PictureStyle;
+import score.plot.BarPicture;
+import score.plot.PictureStyle;
 
 /** Draws the pictures that need no run: those made from stored scores, and the lattice of models. */
 public final class Pictures {

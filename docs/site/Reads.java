@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import plot.Axis;
-import plot.Chart;
-import plot.Point;
-import plot.Point.Tone;
+import score.plot.Axis;
+import score.plot.Chart;
+import score.plot.Point;
+import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How many values reads have carried up to each second, and how many of them the reader did not have yet. */

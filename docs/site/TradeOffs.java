@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import plot.Plot;
+import score.plot.Plot;
 
 /**
  * The trade-off plots of a chapter. Each has the designs of one ladder, with its steps as arrows, and is drawn if the

@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import plot.Axis;
-import plot.Chart;
-import plot.Point;
-import plot.Point.Tone;
+import score.plot.Axis;
+import score.plot.Chart;
+import score.plot.Point;
+import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How long clients wait for their answers: the share of them that has come after so many milliseconds. */

@@ -27,7 +27,7 @@ import bench.run.Outcome;
 import bench.run.Verdict;
 import bench.source.SourceProblem;
 import bench.support.UserError;
-import brokercheck.BrokerCheck;
+import broker.check.BrokerCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

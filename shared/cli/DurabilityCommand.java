@@ -3,8 +3,8 @@ package cli;
 import bench.support.ExitCodes;
 import bench.support.LastWords;
 import bench.support.UserError;
-import brokercheck.BrokerProgram;
-import brokercheck.DurabilityRun;
+import broker.check.BrokerProgram;
+import broker.check.DurabilityRun;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
-import play.Session;
+import workshop.play.Session;
 
 /** The options of {@code check} that do more with a failure than explain it. */
 final class FailureOptions {

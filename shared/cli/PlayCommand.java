@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import play.PlayServer;
-import play.Session;
+import workshop.play.PlayServer;
+import workshop.play.Session;
 
 /** Serves the page on which a user breaks a simulated cluster by hand. */
 @Command(

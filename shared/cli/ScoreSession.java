@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
-import notebook.Notebook;
+import workshop.notebook.Notebook;
 import score.ChapterHeader;
 import score.Comparisons;
 import score.Contest;

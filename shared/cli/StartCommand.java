@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.library.SimulatorLibrary;
+import junit.library.SimulatorLibrary;
 import workshop.Recovery;
 import workshop.Setup;
 import workshop.Workspace;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import bench.workload.JepsenModel;
 import bench.workload.Options;
 import bench.workload.Workloads;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

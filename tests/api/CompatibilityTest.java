@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import bench.source.SourceProblem;
-import gallery.Variant;
+import bench.gallery.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

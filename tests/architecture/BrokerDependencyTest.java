@@ -1,5 +1,9 @@
 package architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -56,6 +60,9 @@ class BrokerDependencyTest {
             "tools.jackson..",
             "com.fasterxml.jackson.annotation");
 
+    /** The packages that test or measure a broker from outside. */
+    private static final String[] CLIENTS = {"broker.check", "broker.kafkaclient", "broker.benchmark.."};
+
     private static final JavaClasses SHARED = SharedClasses.ALL;
 
     @ParameterizedTest
@@ -79,6 +86,8 @@ class BrokerDependencyTest {
         classes()
                 .that()
                 .resideInAPackage("broker..")
+                .and()
+                .resideOutsideOfPackages(CLIENTS)
                 .should()
                 .resideInAnyPackage(known)
                 .check(SHARED);
@@ -87,12 +96,11 @@ class BrokerDependencyTest {
     /** Otherwise {@code ./jbang check} would have to download the broker's libraries. */
     @Test
     void theJudgeDoesNotUseTheBrokersCode() {
+        var check = resideInAPackage("broker.check");
         noClasses()
-                .that()
-                .resideOutsideOfPackages("broker..", "kafkaclient")
+                .that(check.or(resideOutsideOfPackage("broker..")))
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("broker..", "kafkaclient", "org.apache.kafka..")
+                .dependOnClassesThat(resideInAnyPackage("broker..", "org.apache.kafka..").and(not(check)))
                 .check(SHARED);
     }
 }

@@ -78,12 +78,12 @@ class DependencyTest {
                 "class sim.nemesis.JepsenPartitions",
                 "class sim.runtime.Randomness",
                 "sim.fault"),
-        GALLERY("gallery", "bench..", "sim..", "node"),
-        SCORE("score", "gallery", "bench..", "sim..", "node"),
-        PLOT("plot", "score", "bench.run", "class bench.report.Excerpt", "class bench.support.WordWrap"),
+        GALLERY("bench.gallery", "bench..", "sim..", "node"),
+        SCORE("score", "bench..", "sim..", "node"),
+        PLOT("score.plot", "score", "bench.run", "class bench.report.Excerpt", "class bench.support.WordWrap"),
         NOTEBOOK(
-                "notebook",
-                "plot",
+                "workshop.notebook",
+                "score.plot",
                 "workshop.watch",
                 "score",
                 "workshop",
@@ -287,7 +287,7 @@ class DependencyTest {
                 "sim.fault",
                 "bench.check",
                 "bench.explain"),
-        PLAY("play", "bench..", "sim..", "node"),
+        PLAY("workshop.play", "bench..", "sim..", "node"),
         EXERCISE(
                 "workshop.exercise",
                 "score",
@@ -297,26 +297,24 @@ class DependencyTest {
                 "bench.support",
                 "bench.report",
                 "bench.run"),
-        BROKER_JUDGE("brokercheck", "bench..", "sim..", "node"),
+        BROKER_JUDGE("broker.check", "bench..", "sim..", "node"),
         WORKSHOP("workshop", "score", "workshop.judge", "workshop.exercise", "bench..", "sim..", "node"),
         GRADING("workshop.grading", "workshop", "workshop.exercise", "workshop.judge", "bench.."),
         SOAK("tools.soak", "workshop", "workshop.exercise", "bench..", "sim..", "node"),
         WORKSHOP_JUDGE("workshop.judge", "score", "workshop.exercise", "bench..", "sim..", "node"),
         WATCH("workshop.watch", "score", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),
-        LIBRARY("tools.library", "node"),
+        LIBRARY("junit.library", "node"),
         VERBS(
                 "cli",
                 "score",
-                "notebook",
-                "gallery",
                 "workshop..",
-                "play",
-                "brokercheck",
+                "junit.library",
+                "broker.check",
                 "tools..",
                 "bench..",
                 "sim..",
                 "node"),
-        CATALOG("tools.catalog"),
+        CATALOG("cli.catalog"),
         FORMAT("tools.format");
 
         private final String folder;
@@ -340,15 +338,12 @@ class DependencyTest {
                     "bench..",
                     "cli..",
                     "score..",
-                    "notebook..",
-                    "plot..",
-                    "gallery..",
                     "workshop..",
-                    "play..",
-                    "brokercheck..",
+                    "broker.check",
+                    "junit.library",
                     "tools..")
             .and(JavaClass.Predicates.resideOutsideOfPackages(
-                    "tools.jackson..", "tools.lint", "tools.install", "tools.benchmark"));
+                    "tools.jackson..", "tools.lint"));
 
     private static final JavaClasses OURS = SharedClasses.ALL.that(HAS_RULES);
 

@@ -38,7 +38,7 @@ class PipelineTest {
     @Test
     void nothingElseStartsARunExceptToRepeatOne() {
         var expected = new TreeSet<>(
-                List.of("bench.check.SimulatedRunner", "bench.check.ProcessRunner", "brokercheck.BrokerRun"));
+                List.of("bench.check.SimulatedRunner", "bench.check.ProcessRunner", "broker.check.BrokerRun"));
         expected.addAll(List.of("bench.search.Case", "bench.search.Scripts", "bench.search.Search"));
         expected.addAll(List.of(
                 "bench.check.Replay",

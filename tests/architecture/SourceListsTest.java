@@ -17,19 +17,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** JBang cannot expand a wildcard over HTTP, so the solutions reach each of their sources by its name. */
 class SourceListsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"shared/node", "shared/kv", "shared/broker"})
+    @ValueSource(strings = {"shared/node", "shared/kv"})
     void packageInfoLeadsToEveryFileOfItsFolder(Path folder) throws Exception {
         Path list = folder.resolve("package-info.java");
         assertEquals(javaFiles(folder), sourcesFrom(list), "the //SOURCES lines of " + list + " and its subfolders");
     }
 
     @Test
-    void theBrokerNamesEveryClassThatItReplacesInALibrary() throws Exception {
-        Path folder = Path.of("shared/org");
-        List<Path> named = sourcesFrom(Path.of("challenges/7.java")).stream()
-                .filter(file -> file.startsWith(folder))
+    void theBrokerNamesEveryFileOfItsServer() throws Exception {
+        Path broker = Path.of("shared/broker");
+        List<Path> clients = List.of(broker.resolve("benchmark"), broker.resolve("check"), broker.resolve("kafkaclient"));
+        List<Path> server = javaFiles(broker).stream()
+                .filter(file -> clients.stream().noneMatch(file::startsWith))
                 .toList();
-        assertEquals(javaFiles(folder), named, "the //SOURCES lines of challenges/7.java");
+        List<Path> named = sourcesFrom(Path.of("challenges/7.java")).stream()
+                .filter(file -> file.startsWith(broker))
+                .toList();
+        assertEquals(server, named, "the //SOURCES lines of challenges/7.java and of each package-info.java");
     }
 
     /** Otherwise the architecture tests would not see a new package. */
@@ -46,12 +50,13 @@ class SourceListsTest {
             }
         }
         List<Path> others = javaFiles(Path.of("shared")).stream()
+                .filter(file -> !file.startsWith("shared/broker/benchmark/comparison")) // needs Kafka's server
                 .filter(file -> patterns.stream()
                                 .filter(pattern -> pattern.matches(file))
                                 .count()
                         != 1)
                 .toList();
-        assertEquals(List.of(Path.of("shared/bench/Bench.java")), others, "the //SOURCES lines in config/parts");
+        assertEquals(List.of(), others, "the //SOURCES lines in config/parts");
     }
 
     /** Returns the file and those that it names, directly or indirectly, in sorted order. */

@@ -78,7 +78,7 @@ class NotebookSiteTest extends WithPress {
     @Test
     void aReleasedNotebookHasItsPlotsWithNamesAsText() throws IOException {
         for (String file : List.of("3b.adoc.txt", "measured/3b.json", "measured/3b-sweeps.json")) {
-            String text = Files.readString(Path.of("tests/notebook/released", file));
+            String text = Files.readString(Path.of("tests/workshop/notebook/released", file));
             write("notebook/" + file.replace(".txt", ""), text.replace("\"first\"", '"' + ODD_NAME + '"'));
         }
 

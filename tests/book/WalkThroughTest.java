@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.process.Children;
-import brokercheck.BrokerProgram;
-import brokercheck.Ports;
+import broker.check.BrokerProgram;
+import broker.check.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

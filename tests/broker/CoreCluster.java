@@ -16,7 +16,7 @@ import broker.api.PartitionId;
 import broker.api.ProducerSequence;
 import broker.core.RaftBroker;
 import broker.raft.Deadline;
-import brokercheck.Ports;
+import broker.check.Ports;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import bench.process.Children;
 import broker.raft.Deadline;
-import brokercheck.BrokerProgram;
-import brokercheck.LocalCluster;
+import broker.check.BrokerProgram;
+import broker.check.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.FullRun;
 import testing.Matrix;
-import testnode.TestNodeRun;
+import junit.testnode.TestNodeRun;
 import workshop.ExerciseSource;
 import workshop.Setup;
 import workshop.Workspace;

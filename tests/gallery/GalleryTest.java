@@ -3,12 +3,14 @@ package gallery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.gallery.Exhibit;
+import bench.gallery.Gallery;
 import bench.check.Monitor;
 import bench.checker.Checker;
 import bench.source.SourceProblem;
 import bench.workload.AdministeredWorkload;
 import bench.workload.Workloads;
-import gallery.Gallery.LookAlike;
+import bench.gallery.Gallery.LookAlike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -59,7 +59,7 @@ final class Clone {
             Files.copy(repository().resolve(".jbang/" + file), root.resolve(".jbang/" + file));
         }
         Script.executable(root.resolve("jbang"), Files.readString(repository().resolve("jbang")));
-        write("shared/bench/Bench.java", "the bench");
+        write("shared/cli/Bench.java", "the bench");
         write("shared/node/Node.java", "the node");
         write("challenges/5c.java", STAGE);
         write("tests/Tests.java", "the tests");

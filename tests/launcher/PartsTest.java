@@ -33,7 +33,7 @@ class PartsTest {
             package cli;
             public class Verb extends node.Spare { public static final int LIMIT = node.Node.LIMIT; }\
             """);
-        clone.write("shared/bench/Bench.java", "//SOURCES ../../config/parts/Core.java ../cli/*.java");
+        clone.write("shared/cli/Bench.java", "//SOURCES ../../config/parts/Core.java *.java");
         clone.write("tests/Tests.java", """
             //SOURCES ../config/parts/Programs.java */*.${part.Tests:java}
             class Tests {
@@ -103,7 +103,7 @@ class PartsTest {
         assertContains(clone.jbang("check").err(), "This happens once");
         writeKernel(2);
         assertEquals(
-                "jbang: building config/parts/Core.java\njbang: building shared/bench/Bench.java\n",
+                "jbang: building config/parts/Core.java\njbang: building shared/cli/Bench.java\n",
                 clone.jbang("check").err());
     }
 

@@ -19,7 +19,7 @@ import testing.FullRun;
 @FullRun
 class StockCatalogTest {
     private static final List<String> REAL_FILES = List.of(
-            "shared/bench/support/Location.java", "config/verbs/Bench.java", "shared/tools/catalog/CatalogMain.java");
+            "shared/bench/support/Location.java", "config/verbs/Bench.java", "shared/cli/catalog/CatalogMain.java");
 
     @TempDir
     Path folder;
@@ -32,9 +32,9 @@ class StockCatalogTest {
         for (String file : REAL_FILES) {
             clone.write(file, Files.readString(Clone.repository().resolve(file)));
         }
-        clone.write("shared/bench/Bench.java", """
+        clone.write("shared/cli/Bench.java", """
             //DEPS ../../.jbang/location.jar
-            //SOURCES support/Location.java
+            //SOURCES ../bench/support/Location.java
             package cli;
             public class Bench {
                 public static void main(String[] arguments) {

@@ -3,7 +3,7 @@ package testing;
 import bench.support.ExitCodes;
 import bench.support.Folders;
 import broker.Broker;
-import brokercheck.Ports;
+import broker.check.Ports;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import gallery.Variant;
+import bench.gallery.Variant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -25,7 +25,7 @@ import tools.jackson.databind.JsonNode;
  */
 record OfflineCatalog(String text, List<String> omitted, Set<String> omittedScripts) {
     static final String FILE = "jbang-catalog.json";
-    static final String JUDGE_SCRIPT = "shared/bench/Bench.java";
+    static final String JUDGE_SCRIPT = "shared/cli/Bench.java";
 
     /** Verbs of the judge that start one of the omitted scripts. */
     private static final Set<String> NEED_A_CLONE = Set.of("dist", "cluster", "durability");

@@ -42,7 +42,7 @@ record SourceTree(Path root) {
         var relative = root.relativize(file);
         if (relative.startsWith("tests")
                 || relative.startsWith("docs/browser")
-                || relative.startsWith("docs/comparison")) {
+                || relative.startsWith("shared/broker/benchmark/comparison")) {
             return Kind.TEST;
         }
         if (relative.startsWith("shared")
@@ -57,7 +57,7 @@ record SourceTree(Path root) {
 
     /** The folders that contain the top-level packages, such as {@code node} and {@code site}. */
     List<Path> sourcePath() {
-        return List.of(root.resolve("shared"), root.resolve("docs"));
+        return List.of(root.resolve("shared"), root.resolve("shared/broker/patch"), root.resolve("docs"));
     }
 
     private static boolean isJavaFile(Path file) {

@@ -54,7 +54,7 @@ public final class CheckComparison {
             throw new UserError("--baseline reads peak memory from /proc, so it needs Linux.");
         }
         Checkout baseline = Checkout.of(commit, Repository.root().resolve("build/bench-judge-baseline"));
-        baseline.build("shared/bench/Bench.java");
+        baseline.build("check");
         var comparison = new CheckComparison(baseline, runs, out);
         comparison.table.print("median of " + runs, "baseline", "current", "ratio");
         return comparison;

@@ -20,7 +20,7 @@ import bench.slice.Recording;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workload;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import bench.run.Outcome;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

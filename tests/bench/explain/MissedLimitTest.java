@@ -14,7 +14,7 @@ import bench.run.Limits;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -10,7 +10,7 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

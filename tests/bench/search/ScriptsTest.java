@@ -9,7 +9,7 @@ import bench.run.Script;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workloads;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import bench.history.Op;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Outcome;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import gallery.Exhibit;
+import bench.gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.Optional;
 import node.Json;

@@ -1,0 +1,2 @@
+/** Tests the judge on known nodes. Internal: any release may change it. */
+package bench.gallery;

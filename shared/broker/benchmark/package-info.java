@@ -1,0 +1,2 @@
+/** The broker's benchmark. Internal: any release may change it. */
+package broker.benchmark;

@@ -1,0 +1,2 @@
+/** Checks real brokers under faults. Internal: any release may change it. */
+package broker.check;

@@ -1,2 +1,0 @@
-/** Checks real brokers under faults. Internal: any release may change it. */
-package brokercheck;

@@ -1,2 +1,0 @@
-/** Tests the judge on known nodes. Internal: any release may change it. */
-package gallery;

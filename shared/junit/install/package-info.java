@@ -1,0 +1,2 @@
+/** The {@code install} verb. Internal: any release may change it. */
+package junit.install;

@@ -1,2 +1,0 @@
-/** Kafka's Java client, for checks of brokers. Internal: any release may change it. */
-package kafkaclient;

@@ -1,2 +1,0 @@
-/** The server of {@code play}. Internal: any release may change it. */
-package play;

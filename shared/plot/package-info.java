@@ -1,2 +1,0 @@
-/** Internal: draws the SVG plots of the chapters and of a learner's notebook. */
-package plot;

@@ -1,0 +1,57 @@
+package score.plot;
+
+import java.util.List;
+import java.util.Map;
+import score.plot.Point.Tone;
+import score.Figure;
+
+/** Shows the trade-off between the designs of a table: their server messages against their latency or lag. */
+public record Plot(String stage, List<Design> designs, List<Step> steps) {
+    /** @param isOurs whether it is the course's solution */
+    public record Design(String name, boolean isOurs, boolean isCorrect, Map<Figure, Double> figures) {
+        private Point at(double x, double y) {
+            if (!isCorrect) {
+                return new Point(x, y, Tone.FAULT);
+            }
+            return new Point(x, y, isOurs ? Tone.ACCENT : Tone.PLAIN);
+        }
+
+        private double messages() {
+            return figures.get(Figure.SERVERS);
+        }
+    }
+
+    /** A design that was derived from another. It is drawn as an arrow. */
+    public record Step(Design from, Design to) {}
+
+    /** Returns whether the workload has a latency or a lag, which {@link #tradeOff} needs. */
+    public boolean hasTimes() {
+        return designs.stream().anyMatch(this::isTimed);
+    }
+
+    private Figure time() {
+        return designs.stream().anyMatch(design -> design.figures.containsKey(Figure.LAG)) ? Figure.LAG : Figure.P50;
+    }
+
+    private boolean isTimed(Design design) {
+        return design.figures.containsKey(time()) && time().isKnownIn(design.figures);
+    }
+
+    /** Draws messages against time. It leaves out a design that has no time. */
+    public String tradeOff() {
+        var chart = new Chart(
+                "Solutions to " + stage + ": messages against " + time().labelWithoutUnit(),
+                Axis.logarithmic(time().label()),
+                Axis.logarithmic(Figure.SERVERS.label()));
+        designs.stream().filter(this::isTimed).forEach(design -> chart.mark(design.name, point(design)));
+        steps.stream()
+                .filter(step -> isTimed(step.from) && isTimed(step.to))
+                .forEach(step -> chart.arrow(point(step.from), point(step.to)));
+        return chart.svg();
+    }
+
+    /** Times count in whole milliseconds, as in the table. */
+    private Point point(Design design) {
+        return design.at(Math.rint(design.figures.get(time())), design.messages());
+    }
+}

@@ -1,0 +1,179 @@
+package score.plot;
+
+import static java.util.stream.Collectors.joining;
+
+import java.awt.geom.Line2D;
+import java.awt.geom.Point2D;
+import java.awt.geom.Rectangle2D;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import score.plot.Point.Tone;
+import score.plot.Svg.Anchor;
+
+/**
+ * Places each name right beside its point, where it covers no other name and no other point is as near. Points that
+ * (nearly) touch share a label. A name that fits nowhere moves to a key, and leaves a number beside its point.
+ */
+final class PointLabels {
+    /** The distance between the centre of a point and its label. */
+    private static final double GAP = Dot.RADIUS + 3;
+
+    /** Any other point must be this much further from a label than its own. */
+    private static final double CLEARANCE = 2;
+
+    /** In the order of preference. */
+    private static final List<Side> SIDES = List.of(
+            new Side(1, 0),
+            new Side(-1, 0),
+            new Side(1, -0.5),
+            new Side(1, 0.5),
+            new Side(-1, -0.5),
+            new Side(-1, 0.5),
+            new Side(0, -1),
+            new Side(0, 1),
+            new Side(1, -1),
+            new Side(1, 1),
+            new Side(-1, -1),
+            new Side(-1, 1));
+
+    /** A point in the picture's coordinates. Its name may be empty. */
+    record Dot(String name, Point2D centre, Tone tone) {
+        static final double RADIUS = 3.5;
+
+        boolean isCloseTo(Dot other) {
+            return centre.distance(other.centre) < GAP + CLEARANCE;
+        }
+
+        double distanceTo(Rectangle2D box) {
+            return centre.distance(
+                    Math.clamp(centre.getX(), box.getMinX(), box.getMaxX()),
+                    Math.clamp(centre.getY(), box.getMinY(), box.getMaxY()));
+        }
+    }
+
+    /** The text is anchored at the side of its points, so it stays beside them in a narrower font. */
+    record Label(String text, List<Dot> dots, Rectangle2D box, Anchor anchor) {
+        double x() {
+            return switch (anchor) {
+                case START -> box.getMinX();
+                case MIDDLE -> box.getCenterX();
+                case END -> box.getMaxX();
+            };
+        }
+
+        Tone tone() {
+            Tone first = dots.getFirst().tone;
+            return dots.stream().allMatch(dot -> dot.tone == first) ? first : Tone.PLAIN;
+        }
+    }
+
+    /** A direction from a point. Each component is between -1 and 1. */
+    private record Side(int right, double down) {
+        Rectangle2D box(Point2D point, double width) {
+            double gap = GAP / Math.hypot(right, down);
+            return new Rectangle2D.Double(
+                    point.getX() + right * (gap + width / 2) - width / 2,
+                    point.getY() + down * (gap + Svg.TEXT_HEIGHT / 2) - Svg.TEXT_HEIGHT / 2,
+                    width,
+                    Svg.TEXT_HEIGHT);
+        }
+
+        Anchor anchor() {
+            return switch (right) {
+                case 1 -> Anchor.START;
+                case -1 -> Anchor.END;
+                default -> Anchor.MIDDLE;
+            };
+        }
+    }
+
+    private final List<Dot> dots;
+    private final List<Line2D> lines;
+    private final Rectangle2D room;
+    private final List<Label> placed = new ArrayList<>();
+    private final List<String> key = new ArrayList<>();
+
+    /**
+     * @param lines a label crosses as few of them as it can
+     * @param room labels stay inside it
+     */
+    PointLabels(List<Dot> dots, List<Line2D> lines, Rectangle2D room) {
+        this.dots = dots;
+        this.lines = lines;
+        this.room = room;
+        Comparator<List<Dot>> fewestChoicesFirst = Comparator.comparingLong(
+                group -> candidates(names(group), group).filter(this::isClear).count());
+        groups().stream().sorted(fewestChoicesFirst).toList().forEach(this::place);
+    }
+
+    List<Label> placed() {
+        return placed;
+    }
+
+    /** Returns entries such as "1: a long name". */
+    List<String> key() {
+        return key;
+    }
+
+    /** Returns the named points, with those that are close in one group, from the top down. */
+    private List<List<Dot>> groups() {
+        var groups = new ArrayList<List<Dot>>();
+        for (Dot dot : dots.stream().filter(each -> !each.name.isEmpty()).toList()) {
+            List<List<Dot>> close = groups.stream()
+                    .filter(group -> group.stream().anyMatch(dot::isCloseTo))
+                    .toList();
+            groups.removeAll(close);
+            groups.add(Stream.concat(close.stream().flatMap(List::stream), Stream.of(dot))
+                    .sorted(Comparator.comparingDouble(each -> each.centre.getY()))
+                    .toList());
+        }
+        return groups;
+    }
+
+    private static String names(List<Dot> group) {
+        return group.stream().map(Dot::name).collect(joining(", "));
+    }
+
+    private void place(List<Dot> group) {
+        placed.add(best(names(group), group).orElseGet(() -> numbered(group)));
+    }
+
+    /** In a crowd, even a number may have no clear place. */
+    private Label numbered(List<Dot> group) {
+        String number = String.valueOf(key.size() + 1);
+        key.add(number + ": " + names(group));
+        return best(number, group)
+                .or(() -> candidates(number, group).min(Comparator.comparingLong(this::collisions)))
+                .orElseThrow();
+    }
+
+    private Optional<Label> best(String text, List<Dot> group) {
+        return candidates(text, group).filter(this::isClear).min(Comparator.comparingLong(this::crossings));
+    }
+
+    private static Stream<Label> candidates(String text, List<Dot> group) {
+        double width = Svg.width(text, group.stream().allMatch(dot -> dot.tone == Tone.ACCENT));
+        return SIDES.stream()
+                .flatMap(side ->
+                        group.stream().map(dot -> new Label(text, group, side.box(dot.centre, width), side.anchor())));
+    }
+
+    private boolean isClear(Label label) {
+        return room.contains(label.box) && collisions(label) == 0;
+    }
+
+    private long collisions(Label label) {
+        long nearPoints = dots.stream()
+                .filter(dot -> dot.distanceTo(label.box) < (label.dots.contains(dot) ? Dot.RADIUS : GAP + CLEARANCE))
+                .count();
+        return nearPoints
+                + placed.stream().map(Label::box).filter(label.box::intersects).count();
+    }
+
+    private long crossings(Label label) {
+        return lines.stream().filter(label.box::intersectsLine).count();
+    }
+}

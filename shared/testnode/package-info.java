@@ -1,2 +1,0 @@
-/** The {@code test-node} verb. Internal: any release may change it. */
-package testnode;

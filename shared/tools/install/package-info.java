@@ -1,2 +1,0 @@
-/** The {@code install} verb. Internal: any release may change it. */
-package tools.install;

@@ -1,0 +1,204 @@
+package workshop.notebook;
+
+import bench.run.Stage;
+import bench.source.Fingerprint;
+import bench.source.NodeFiles;
+import bench.source.NodeSource;
+import bench.source.ScriptHeader;
+import bench.source.SourceProblem;
+import bench.support.Repository;
+import bench.support.Shell;
+import bench.support.UserError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import node.Json;
+import score.ConstantAxis;
+import score.Entrant;
+import score.Origin;
+import score.Row;
+import score.Scoring;
+import score.Sweeps;
+import workshop.Design;
+import workshop.KeptVersion;
+import workshop.Status;
+import workshop.Workspace;
+import workshop.exercise.Exercise;
+import workshop.watch.WatchedProgram;
+
+/** A learner's versions of one stage. This class alone decides whether a figure was measured on the present code. */
+record Versions(Workspace workspace, Stage stage) {
+    Exercise exercise() {
+        return workspace.catalog().find(stage.id()).orElseThrow();
+    }
+
+    /** Returns the program that passed this stage in {@code watch --bin}. */
+    Optional<WatchedProgram> program() {
+        return WatchedProgram.file(workspace.programs(), exercise())
+                .read()
+                .map(program -> program.portable(workspace.paths()));
+    }
+
+    /** Returns the program if this is its path in the workspace. */
+    Optional<WatchedProgram> programAt(String path) {
+        return program().filter(program -> resolve(program.path()).equals(resolve(path)));
+    }
+
+    /** Returns the kept versions, oldest first, and then the exercise's file. */
+    List<Entrant> inJava() {
+        var versions = new ArrayList<Entrant>();
+        for (KeptVersion kept : KeptVersion.allOf(workspace, exercise())) {
+            versions.add(Entrant.ofUser(kept.name(), stage, kept.file()));
+        }
+        versions.add(named(workspace.file(exercise())));
+        return versions;
+    }
+
+    /** A version that began as one of the course's designs. */
+    record Copy(String design, boolean isUntouched) {
+        String credit() {
+            return (isUntouched ? "the course's " : "based on the course's ") + design;
+        }
+    }
+
+    /** Returns the versions that {@code solution} has copied, by their paths in the workspace. */
+    Map<String, Copy> copies() {
+        var copies = new LinkedHashMap<String, Copy>();
+        for (KeptVersion kept : KeptVersion.allOf(workspace, exercise())) {
+            Design.behind(kept, exercise(), workspace, Repository.root())
+                    .map(design -> new Copy(design.id(), design.isUntouchedIn(kept, workspace)))
+                    .or(() -> kept.design().map(removed -> new Copy(removed, false)))
+                    .ifPresent(copy -> copies.put(pathOf(named(kept.file())), copy));
+        }
+        return copies;
+    }
+
+    private Entrant named(Path file) {
+        return Entrant.ofUser(String.valueOf(file.getFileName()), stage, file);
+    }
+
+    /**
+     * Returns the versions that belong on the page, with their fingerprints. The exercise's file does not belong there
+     * if it is the starter, or has the code of a kept version.
+     */
+    Map<Entrant, String> fingerprints(Row reference, BiConsumer<Entrant, SourceProblem> unreadable) {
+        var versions = new ArrayList<>(inJava());
+        Entrant working = versions.getLast();
+        Status status = workspace.status(exercise());
+        if (status == Status.NOT_STARTED || status == Status.MISSING) {
+            versions.remove(working);
+        }
+        program().ifPresent(program -> versions.add(named(resolve(program.path()))));
+        var fingerprints = new LinkedHashMap<Entrant, String>();
+        for (Entrant version : versions) {
+            try {
+                String fingerprint = fingerprint(pathOf(version), reference);
+                if (version != working || !fingerprints.containsValue(fingerprint)) {
+                    fingerprints.put(version, fingerprint);
+                }
+            } catch (SourceProblem e) {
+                unreadable.accept(version, e);
+            }
+        }
+        return fingerprints;
+    }
+
+    /** Returns the names of the versions that none of these rows is about. */
+    List<String> unmeasured(List<Row> rows, Row reference) {
+        var versions = new ArrayList<Entrant>();
+        Map<Entrant, String> readable = fingerprints(reference, (unreadable, _) -> versions.add(unreadable));
+        versions.addAll(readable.keySet());
+        return versions.stream()
+                .filter(version ->
+                        rows.stream().noneMatch(row -> row.origin().file().equals(pathOf(version))))
+                .map(Entrant::name)
+                .toList();
+    }
+
+    /** @param reference as it was stored with the row */
+    boolean isCurrent(Row row, Row reference) {
+        try {
+            return fingerprint(row.origin().file(), reference)
+                    .equals(row.origin().fingerprint());
+        } catch (SourceProblem e) {
+            return false;
+        }
+    }
+
+    /** The value of the swept constant does not count, because the sweep replaced it. */
+    boolean isCurrent(Sweeps.OfAnswer sweep) {
+        return ConstantAxis.fingerprint(resolve(sweep.constant().file()), sweep.dimension())
+                .equals(Optional.of(sweep.constant().fingerprint()));
+    }
+
+    /** A sweep follows its code when the learner keeps that code as a version, or renames the version. */
+    Sweeps.OfAnswer relocated(Sweeps.OfAnswer sweep) {
+        if (isCurrent(sweep)) {
+            return sweep;
+        }
+        return inJava().reversed().stream()
+                .map(version -> attributed(sweep, version))
+                .filter(this::isCurrent)
+                .findFirst()
+                .orElse(sweep);
+    }
+
+    Sweeps.OfAnswer attributed(Sweeps.OfAnswer sweep, Entrant version) {
+        Sweeps.Varied constant = sweep.constant().in(pathOf(version));
+        return new Sweeps.OfAnswer(sweep.stage(), version.name(), sweep.dimension(), constant, sweep.rows());
+    }
+
+    /** Returns its path in the workspace, with slashes. */
+    String pathOf(Entrant version) {
+        Path folder = workspace.folder().toAbsolutePath().normalize();
+        return Origin.withSlashes(
+                folder.relativize(version.file().toAbsolutePath().normalize()));
+    }
+
+    private Path resolve(String path) {
+        return workspace.folder().resolve(path).toAbsolutePath().normalize();
+    }
+
+    /**
+     * Paths do not count, so keeping or renaming a version needs no new measurement. The reference's figures do count:
+     * if an update of the course changes them, it has probably changed the learner's too.
+     */
+    private String fingerprint(String path, Row reference) throws SourceProblem {
+        Optional<WatchedProgram> program = programAt(path);
+        String code = program.isPresent()
+                ? codeOf(program.get())
+                : codeOf(NodeSource.read(workspace.folder().resolve(path)));
+        // A reference that was stored without bytes was also hashed without them.
+        String cost = Json.MAPPER
+                .writeValueAsString(reference.onFirst(Scoring.QUICK.seeds()).cost())
+                .replace("\"server_bytes_per_op\":null,", "");
+        return Fingerprint.of(new NodeSource(resolve(path), code + "\n" + cost));
+    }
+
+    private static String codeOf(NodeSource source) throws SourceProblem {
+        return NodeFiles.of(source).all().stream()
+                .flatMap(each -> each.text().stripTrailing().lines())
+                .filter(line -> !ScriptHeader.isSourcesLine(line) && !line.startsWith("///usr/"))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private String codeOf(WatchedProgram program) throws SourceProblem {
+        var code = new StringBuilder(program.build() + "\n" + Shell.line(program.arguments()));
+        for (Path file : program.sourceFiles(workspace.folder())) {
+            try {
+                code.append('\n').append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            } catch (IOException e) {
+                throw new SourceProblem(file + " cannot be read: " + UserError.reason(e));
+            }
+        }
+        return code.toString();
+    }
+}

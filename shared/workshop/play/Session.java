@@ -1,0 +1,281 @@
+package workshop.play;
+
+import static workshop.play.PageState.NANOS_PER_MICRO;
+
+import bench.check.CheckResult;
+import bench.check.Explanations;
+import bench.check.Replay;
+import bench.checker.Anomaly;
+import bench.history.BadHistory;
+import bench.regression.TestFile;
+import bench.report.html.HtmlReport;
+import bench.report.html.ReportedRun;
+import bench.run.Failure;
+import bench.run.Limits;
+import bench.run.Outcome;
+import bench.run.Script;
+import bench.run.Trial;
+import bench.run.Verdict;
+import bench.source.Nodes;
+import bench.steps.StepRule;
+import bench.steps.Violation;
+import bench.support.UserError;
+import bench.task.TaskWorkload;
+import bench.workload.Options;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import sim.event.Event;
+import sim.fault.Fault;
+import sim.fault.NodeChange;
+
+/** A node, a seed, and what the user has done so far. A command that is refused changes nothing. */
+public final class Session {
+    public static final int MAX_NODES = 50;
+
+    private static final Duration MAX_TIME = Duration.ofMinutes(10);
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /** @param timeNanos when the operations end if the run is judged, and otherwise the cursor */
+    private record Position(Plan plan, long timeNanos, boolean isJudged) {}
+
+    private final LiveSource source;
+    private final Trial base;
+    private final long seed;
+    private final Operations<?> operations;
+    private Position initial = new Position(Plan.EMPTY, 0, false);
+    private Position position = initial;
+    private Replay latest;
+    private int revision;
+
+    private Session(Path file, Trial trial, long seed) {
+        UserError.unlessBetween("--node-count", trial.options().nodeCount(), 1, MAX_NODES);
+        this.source = new LiveSource(file);
+        this.base = trial.with(Limits.NONE).with(trial.options().struckBy(false, Set.of()));
+        this.seed = seed;
+        this.operations = new Operations<>(trial.workload(), trial.options(), seed);
+        refresh();
+    }
+
+    /**
+     * Starts with no actions. The trial provides the workload and the cluster, but no operations or faults. A run of a
+     * stage ends with its audit.
+     */
+    public static Session of(Path file, Trial trial, long seed) {
+        return new Session(file, trial.with(TaskWorkload.audited(trial.workload())), seed);
+    }
+
+    /** Starts with a check's shrunk failure, in the form in which {@code --save-test} writes it. */
+    public static Session of(CheckResult failed) {
+        Nodes nodes = failed.request().subject().simulator().orElseThrow().nodes();
+        Failure shrunk = Explanations.shrunkFailure(failed).orElseThrow();
+        return of(failed.request().target().file(), TestFile.asSaved(nodes, shrunk));
+    }
+
+    /** Starts with the operations and the faults of a run in which messages took random times. It needs its history. */
+    static Session of(Path file, Failure failure) {
+        Trial trial = failure.trial();
+        var session = new Session(file, trial, failure.seed());
+        Outcome outcome = failure.outcome();
+        Script script = trial.script().orElseGet(() -> Script.ofMainPhase(outcome.history(), trial.options()));
+        if (script.cues().size() + 2 * outcome.faults().entries().size() > Plan.MAX_ACTIONS) {
+            throw new UserError(
+                    "the failing run has more than " + Plan.MAX_ACTIONS + " actions. Use --report to see it.");
+        }
+        Plan plan = Plan.of(script.countingFromSetUp(session.setUpNanos()), outcome.faults());
+        // Faults outlast the time limit until the last reply, which a changed node may send sooner.
+        long endNanos = Math.max(trial.options().timeLimit().toNanos(), plan.lastNanos());
+        session.initial = new Position(plan, endNanos, true);
+        session.moveTo(session.initial);
+        return session;
+    }
+
+    /** Replays the actions if the source has been saved, and returns the revision. */
+    synchronized int refresh() {
+        if (source.refresh()) {
+            revision++;
+            if (source.problem().isEmpty()) {
+                moveTo(position);
+            }
+        }
+        return revision;
+    }
+
+    /** @throws UserError if the command cannot be carried out */
+    synchronized PageState perform(Command.Timed request) {
+        switch (request.command()) {
+            case Command.Reload _ -> refresh();
+            case Command.StartOver _ -> moveTo(initial);
+            case Command.Judge _ -> moveTo(judged(request.time()));
+            case Command.Edit edit -> {
+                long nowNanos = nanos(request.time());
+                Plan plan = new Editor(position.plan(), latest, operations, base.options(), nowNanos).apply(edit);
+                moveTo(new Position(plan, nowNanos, false));
+            }
+        }
+        return state();
+    }
+
+    /** Returns a JUnit test that makes the run that was last judged. */
+    synchronized String test() {
+        if (!position.isJudged()) {
+            throw new UserError("Judge the run first.");
+        }
+        return TestFile.source(savedTest().className(), source.file(), latest.trial(), latest.outcome());
+    }
+
+    private SavedTest savedTest() {
+        return SavedTest.of(
+                source.file(),
+                List.of(source.file(), base.options(), seed, position, verdict())
+                        .toString());
+    }
+
+    /** Converts a time of the page to one that counts from the end of set-up. */
+    private long nanos(long micros) {
+        if (micros > MAX_TIME.toNanos() / NANOS_PER_MICRO) {
+            throw new UserError(
+                    "A run can last at most " + MAX_TIME.toMinutes() + " simulated minutes. Go back, or start over.");
+        }
+        long setUpMicros = setUpNanos() / NANOS_PER_MICRO;
+        return (Math.max(setUpMicros, micros) - setUpMicros) * NANOS_PER_MICRO;
+    }
+
+    private long setUpNanos() {
+        nodes(); // Without them there is no run.
+        return latest.run().setUpNanos();
+    }
+
+    private Nodes nodes() {
+        return source.nodes().orElseThrow(() -> new UserError("The node does not compile. Fix it, and save the file."));
+    }
+
+    /** Ends the load and all faults at the cursor, or after the last action or a failure if that is later. */
+    private Position judged(long cursorMicros) {
+        if (position.isJudged()) {
+            return position;
+        }
+        long lastNanos = Math.max(nanos(cursorMicros), position.plan().lastNanos());
+        if (latest.verdict() == Verdict.FAIL) {
+            lastNanos = Math.max(lastNanos, timeNanosOf(latest.outcome().gravest()) - setUpNanos());
+        }
+        long endNanos = (lastNanos / NANOS_PER_MILLI + 1) * NANOS_PER_MILLI;
+        Plan healed = position.plan().endingAll(endNanos);
+        return new Position(
+                healed.hasLoadAt(endNanos) ? healed.with(new Action.Load(endNanos, false)) : healed, endNanos, true);
+    }
+
+    private void moveTo(Position next) {
+        try {
+            if (next.isJudged()) {
+                latest = Replay.judged(nodes(), trial(next.plan(), next.timeNanos()), seed);
+            } else {
+                Trial unending = trial(next.plan(), 2 * MAX_TIME.toNanos());
+                latest = Replay.beyond(next.timeNanos(), nodes(), unending, seed);
+            }
+        } catch (BadHistory e) {
+            throw new UserError("The checker cannot judge these requests: " + e.getMessage() + ". Remove one of them.");
+        }
+        position = next;
+        revision++;
+    }
+
+    private Trial trial(Plan plan, long endNanos) {
+        Options options = base.options();
+        Duration limit = Duration.ofNanos(Math.max(1, endNanos));
+        return base.with(options.scaledTo(options.nodeCount(), options.concurrency(), options.rate(), limit))
+                .with(operations.script(plan, endNanos))
+                .with(plan.faults());
+    }
+
+    private PageState state() {
+        String subject = String.valueOf(source.file().getFileName());
+        String problem = source.problem().orElse("");
+        if (latest == null) {
+            return new PageState(
+                    revision, subject, problem, null, 0, 0, false, List.of(), "", List.of(), List.of(), List.of(), 0,
+                    null);
+        }
+        var run = ReportedRun.of(subject, "", latest.outcome(), Optional.of(latest.trace()));
+        return new PageState(
+                revision,
+                subject,
+                problem,
+                HtmlReport.data(run, latest.run().originNanos()),
+                setUpNanos() / NANOS_PER_MICRO,
+                latest.run().endNanos() / NANOS_PER_MICRO,
+                latest.run().wasStopped() && !latest.isFull(),
+                anomalyTimes(),
+                verdict(),
+                notes(),
+                PageState.rows(position.plan(), operations, latest),
+                operations.examples(position.plan()),
+                Math.ceilDiv(base.options().concurrency(), base.options().nodeCount()),
+                savedTest());
+    }
+
+    /** A judged run is shown as a whole. */
+    private List<Long> anomalyTimes() {
+        return latest.outcome().anomalies().stream()
+                .map(anomaly -> position.isJudged() ? 0 : timeNanosOf(anomaly) / NANOS_PER_MICRO)
+                .toList();
+    }
+
+    /**
+     * Returns when an anomaly happened, on the history's clock: at the step that broke a rule, at the end of the last
+     * operation that shows it, or else at the end of the run.
+     */
+    private long timeNanosOf(Anomaly anomaly) {
+        Optional<Violation> violation = anomaly.symptom(Violation.class);
+        if (violation.isPresent() && !violation.get().story().isEmpty()) {
+            return violation.get().story().getLast().timeNanos() - latest.run().originNanos();
+        }
+        List<Integer> lines = anomaly.evidence().allLines();
+        return latest.run().outcome().history().operations().stream()
+                .filter(operation -> operation.completion() != null
+                        && (lines.contains(operation.invocation().index())
+                                || lines.contains(operation.completion().index())))
+                .mapToLong(operation -> operation.completion().timeNanos())
+                .max()
+                .orElse(latest.run().endNanos());
+    }
+
+    private String verdict() {
+        return switch (latest.verdict()) {
+            case FAIL -> "fail";
+            case PASS -> position.isJudged() ? "pass" : "";
+            case VACUOUS -> position.isJudged() ? "vacuous" : "";
+        };
+    }
+
+    private List<String> notes() {
+        var notes = new ArrayList<String>();
+        if (latest.isFull()) {
+            notes.add("The run stops here, at its limit of " + Replay.MAX_EVENTS + " events. Go back, or start over.");
+        }
+        if (latest.outcome().verdict() == Verdict.VACUOUS) {
+            notes.add("This run proves nothing: " + latest.outcome().opinion().vacuous() + ".");
+        }
+        latest.outcome().opinion().remarks().stream()
+                .filter(StepRule::isNotAppliedRemark)
+                .forEach(remark -> notes.add("In this run, " + remark + "."));
+        boolean hasCrash =
+                position.plan().all(Action.BeginFault.class).stream().anyMatch(fault -> fault.kind() == Fault.CRASH);
+        if (hasCrash && latest.trace().events().stream().noneMatch(Event.Synced.class::isInstance)) {
+            notes.add(
+                    "These nodes have saved nothing on disk, so a crashed one forgets all that it knew. Most solutions"
+                            + " before stage 8c are not meant to survive that.");
+        }
+        boolean hasNodeChange = position.plan().all(Action.InstantFault.class).stream()
+                .anyMatch(fault -> fault.effect() instanceof NodeChange);
+        if (hasNodeChange) {
+            notes.add(
+                    "The other nodes are not told when you add or retire a node, and a wiped node forgets its promises."
+                            + " That can break a correct solution. Stage 8e's requests change members safely.");
+        }
+        return notes;
+    }
+}

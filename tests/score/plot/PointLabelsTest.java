@@ -1,0 +1,132 @@
+package score.plot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.awt.geom.Line2D;
+import java.awt.geom.Point2D;
+import java.awt.geom.Rectangle2D;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.jsoup.parser.Parser;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import score.plot.Point.Tone;
+import score.plot.PointLabels.Dot;
+
+class PointLabelsTest {
+    private static final Rectangle2D ROOM = new Rectangle2D.Double(0, 0, 400, 300);
+
+    static List<Path> committedPlots() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("docs/measured/stages"))) {
+            return files.filter(file -> file.toString().endsWith(".svg"))
+                    .filter(file -> !file.toString().contains("-ladder-")) // A table of bars has no points.
+                    .toList();
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("committedPlots")
+    void everyCommittedPlotHasClearLabels(Path file) throws IOException {
+        assertClear(Files.readString(file));
+    }
+
+    @Test
+    void scatteredPointsGetClearLabels() {
+        for (int seed = 0; seed < 100; seed++) {
+            var random = new Random(seed);
+            var chart = new Chart("seed " + seed, Axis.logarithmic("x"), Axis.fromZero("y"));
+            for (int i = 0; i < 8; i++) {
+                chart.mark("version " + i, new Point(random.nextInt(1000), random.nextDouble(), Tone.PLAIN));
+            }
+            assertClear(chart.svg());
+        }
+    }
+
+    @Test
+    void aNameAvoidsTheLineThroughItsPoint() {
+        var line = new Line2D.Double(0, 100, 400, 100);
+
+        var labels = new PointLabels(List.of(dot("mesh", 200, 100)), List.of(line), ROOM);
+
+        assertFalse(labels.placed().getFirst().box().intersectsLine(line));
+    }
+
+    @Test
+    void pointsThatTouchShareALabelFromTheTopDown() {
+        var labels = new PointLabels(List.of(dot("lower", 200, 103), dot("upper", 200, 100)), List.of(), ROOM);
+
+        assertEquals(List.of("upper, lower"), texts(labels));
+    }
+
+    @Test
+    void aNameThatFitsNowhereMovesToTheKey() {
+        String name = "long ".repeat(20) + "name";
+
+        var labels = new PointLabels(List.of(dot(name, 200, 100)), List.of(), ROOM);
+
+        assertEquals(List.of("1"), texts(labels));
+        assertEquals(List.of("1: " + name), labels.key());
+    }
+
+    private static Dot dot(String name, double x, double y) {
+        return new Dot(name, new Point2D.Double(x, y), Tone.PLAIN);
+    }
+
+    private static List<String> texts(PointLabels labels) {
+        return labels.placed().stream().map(PointLabels.Label::text).toList();
+    }
+
+    /** Each name is inside the picture, overlaps no other text, and is nearest to one of its own points. */
+    private static void assertClear(String text) {
+        Document svg = Jsoup.parse(text, Parser.xmlParser());
+        assertFalse(svg.select(".named").isEmpty());
+        for (Element named : svg.select(".named")) {
+            Element label = named.expectFirst("text");
+            Rectangle2D box = box(label);
+            String name = svg.expectFirst("title").text() + ": " + label.text();
+            assertTrue(box.getMinX() >= 0 && box.getMaxX() <= Svg.WIDTH, name + " leaves the picture");
+            for (Element other : svg.select("text")) {
+                assertTrue(other == label || !box.intersects(box(other)), name + " overlaps " + other.text());
+            }
+            double own = distance(box, named.select("circle"));
+            List<Element> others = svg.select("circle").stream()
+                    .filter(circle -> circle.parent() != named)
+                    .toList();
+            assertTrue(own < Svg.TEXT_HEIGHT, name + " is far from its point");
+            assertTrue(own < distance(box, others), name + " is nearer to another point");
+        }
+    }
+
+    /** From the top of a capital to the bottom of a descender. */
+    private static Rectangle2D box(Element text) {
+        double width = Svg.width(text.text(), text.attr("fill").equals(Tone.ACCENT.colour()));
+        double shift = switch (text.attr("text-anchor")) {
+            case "end" -> width;
+            case "middle" -> width / 2;
+            default -> 0;
+        };
+        return new Rectangle2D.Double(number(text, "x") - shift, number(text, "y") - 9.5, width, 12);
+    }
+
+    private static double distance(Rectangle2D box, List<Element> circles) {
+        return circles.stream()
+                .mapToDouble(circle ->
+                        dot("", number(circle, "cx"), number(circle, "cy")).distanceTo(box))
+                .min()
+                .orElse(Double.POSITIVE_INFINITY);
+    }
+
+    private static double number(Element element, String attribute) {
+        return Double.parseDouble(element.attr(attribute));
+    }
+}
