@@ -5,7 +5,6 @@
 //DEPS me.tongfei:progressbar:0.10.2
 //DEPS org.jline:jline-terminal:4.7.0
 //DEPS org.jline:jline-terminal-ffm:4.7.0
-//DEPS org.apache.commons:commons-compress:1.28.0
 //DEPS org.apache.commons:commons-statistics-distribution:1.3
 //DEPS org.webjars.npm:uplot:1.6.30
 //DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
@@ -19,10 +18,7 @@
 //SOURCES ../../shared/junit/library/*.${part.Core:java}
 //SOURCES ../../shared/broker/check/*.${part.Core:java}
 //SOURCES ../../shared/workshop/**.${part.Core:java}
-//SOURCES ../../shared/tools/dist/*.${part.Core:java}
-//SOURCES ../../shared/tools/measure/**.${part.Core:java}
 //SOURCES ../../shared/score/**.${part.Core:java}
-//SOURCES ../../shared/tools/soak/*.${part.Core:java}
 
 // The kernel, the simulator, the judge and its clients: everything below the command line.
 // .jbang/parts.sh explains this file.

@@ -13,6 +13,7 @@
 //DEPS io.javalin:javalin:7.3.0
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.1
 //DEPS org.slf4j:slf4j-simple:2.0.20
+//DEPS org.apache.commons:commons-compress:1.28.0
 //DEPS org.asciidoctor:asciidoctorj:3.0.1
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.webjars.npm:lunr:2.3.9
@@ -36,9 +37,8 @@
 //SOURCES ../../shared/broker/kafkaclient/*.${part.Programs:java}
 //SOURCES ../../shared/broker/benchmark/*.${part.Programs:java}
 //SOURCES ../../shared/cli/catalog/*.${part.Programs:java}
-//SOURCES ../../shared/tools/format/*.${part.Programs:java}
 //SOURCES ../../shared/junit/install/*.${part.Programs:java}
-//SOURCES ../../shared/tools/lint/*.${part.Programs:java}
+//SOURCES ../../shared/tools/**.${part.Programs:java}
 //SOURCES ../../docs/site/*.${part.Programs:java}
 //SOURCES ../../docs/scenarios/*.${part.Programs:java}
 //SOURCES ../../docs/puzzles/*.${part.Programs:java}

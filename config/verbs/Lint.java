@@ -2,4 +2,4 @@
 //RUNTIME_OPTIONS -Dcatalog.main=tools.lint.Lint
 //MAIN cli.catalog.CatalogMain
 
-// The package tools.catalog explains this file.
+// The package cli.catalog explains this file.

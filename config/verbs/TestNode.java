@@ -2,4 +2,4 @@
 //RUNTIME_OPTIONS -Dcatalog.main=junit.testnode.TestNode
 //MAIN cli.catalog.CatalogMain
 
-// The package tools.catalog explains this file.
+// The package cli.catalog explains this file.

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import score.Figure;
+import score.RunOption;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
 import score.plot.Point.Tone;
-import score.Figure;
-import score.RunOption;
 import tools.jackson.databind.JsonNode;
 
 /** Shows how the cost of one or two solutions grows with an option of the run. */

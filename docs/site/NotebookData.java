@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import workshop.notebook.WriteUp;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import score.Row;
 import workshop.MergeConflict;
 import workshop.Workspace;
+import workshop.notebook.WriteUp;
 
 /** Brings a notebook's generated parts up to date for its site, in memory, and adds links to the code. */
 final class NotebookData {

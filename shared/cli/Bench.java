@@ -37,6 +37,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -53,8 +54,10 @@ import sim.runtime.NodeEnded;
         synopsisSubcommandLabel = "VERB")
 public final class Bench {
     // Entries for a verb's list of exit codes.
-    static final String USAGE_TEXT = "64:bad command line: an unknown stage, file or option, or a value out of range";
-    static final String IO_ERROR_TEXT = "74:an output could not be written, for example because the disk is full";
+    public static final String USAGE_TEXT =
+            "64:bad command line: an unknown stage, file or option, or a value out of range";
+    public static final String IO_ERROR_TEXT =
+            "74:an output could not be written, for example because the disk is full";
 
     private static final List<Class<?>> VERBS = List.of(
             StartCommand.class,
@@ -70,21 +73,18 @@ public final class Bench {
             PlayCommand.class,
             BinCommand.class,
             MaelstromCommand.class,
-            BenchNodeCommand.class,
-            BenchStageCommand.class,
-            BenchJudgeCommand.class,
-            BenchWatchCommand.class,
-            GalleryCommand.class,
-            SoakCommand.class,
             ScoreCommand.class,
-            DistCommand.class,
             CompileNodeCommand.class,
-            GenerateReferenceCommand.class,
             AutoComplete.GenerateCompletion.class);
 
     private Bench() {}
 
     public static void main(String[] arguments) {
+        run(List.of(), arguments);
+    }
+
+    /** Runs a command line, with these verbs in addition to the users', and exits. */
+    public static void run(List<Class<?>> moreVerbs, String[] arguments) {
         var sink = new Stdout(new FileOutputStream(FileDescriptor.out));
         var stdout = new PrintWriter(sink, true, System.out.charset());
         var stderr = new PrintWriter(System.err, true);
@@ -94,7 +94,10 @@ public final class Bench {
         exit.refuseOthers(stderr);
         Thread.setDefaultUncaughtExceptionHandler((thread, problem) -> tellUncaught(problem, stderr));
         try {
-            int exitCode = commandLine(arguments).setOut(stdout).setErr(stderr).execute(arguments);
+            int exitCode = commandLine(moreVerbs, arguments)
+                    .setOut(stdout)
+                    .setErr(stderr)
+                    .execute(arguments);
             stdout.flush();
             sink.problem().ifPresent(problem -> stderr.println("stdout cannot be written: " + problem));
             exit.with(sink.problem().isPresent() && exitCode == ExitCodes.PASS ? ExitCodes.IO_ERROR : exitCode);
@@ -134,19 +137,20 @@ public final class Bench {
     }
 
     /** Returns the verbs that these arguments need. Picocli reads the options of each added verb by reflection. */
-    private static List<Class<?>> verbsFor(String... arguments) {
+    private static List<Class<?>> verbsFor(List<Class<?>> moreVerbs, String... arguments) {
         String name = arguments.length == 0 ? "" : arguments[0];
-        List<Class<?>> named = VERBS.stream()
+        List<Class<?>> all = Stream.concat(VERBS.stream(), moreVerbs.stream()).toList();
+        List<Class<?>> named = all.stream()
                 .filter(verb -> verb.getAnnotation(Command.class).name().equals(name))
                 .toList();
-        boolean describesOtherVerbs = name.startsWith("generate-");
-        return named.isEmpty() || describesOtherVerbs ? VERBS : named;
+        boolean describesOtherVerbs = name.equals("generate-completion");
+        return named.isEmpty() || describesOtherVerbs ? all : named;
     }
 
     /** Returns a parser for these arguments. Without any, it knows every verb. */
-    static CommandLine commandLine(String... arguments) {
+    public static CommandLine commandLine(List<Class<?>> moreVerbs, String... arguments) {
         var bench = new CommandLine(new Bench());
-        verbsFor(arguments).forEach(bench::addSubcommand);
+        verbsFor(moreVerbs, arguments).forEach(bench::addSubcommand);
         withoutVersion(bench);
         var whole = number("whole number up to " + Integer.MAX_VALUE, Integer::valueOf);
         var fraction = number("number", Double::valueOf);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             Bench.USAGE_TEXT,
             Bench.IO_ERROR_TEXT
         })
-final class BinCommand extends Verb {
+public final class BinCommand extends Verb {
     private static final int LONGEST_FIRST_LINE_BYTES = 256;
 
     @Parameters(
@@ -54,7 +54,7 @@ final class BinCommand extends Verb {
      * @throws UserError where it is neither
      * @throws SourceProblem where the source is at fault
      */
-    static List<String> command(Path node) throws SourceProblem {
+    public static List<String> command(Path node) throws SourceProblem {
         if (node.toString().isEmpty()) throw new UserError("the name of the program is empty");
         if (!Files.exists(node)) throw new UserError("there is no program " + node);
         if (Files.isDirectory(node)) throw new UserError(node + " is a folder; name a program");

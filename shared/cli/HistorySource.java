@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Where {@code judge} reads a history: a file, or standard input if the file is {@code -}. */
-record HistorySource(Path file) {
+public record HistorySource(Path file) {
     private static final List<String> FILE_NAMES = List.of("history.edn", "history.edn.gz");
 
     /** Finds the history in a run's folder, or the latest one in a store or in a workload's folder of a store. */
@@ -44,7 +44,7 @@ record HistorySource(Path file) {
     }
 
     /** @throws bench.history.BadHistory if the content is not a history in this notation */
-    <A> Recording<A> read(Notation<A> notation) {
+    public <A> Recording<A> read(Notation<A> notation) {
         // System.in is empty, because Bench keeps it from simulated nodes.
         try (var bytes = isStandardInput() ? new FileInputStream(FileDescriptor.in) : Files.newInputStream(file)) {
             return HistoryReader.read(bytes, notation);

@@ -126,7 +126,7 @@ public final class Output {
     }
 
     /** @throws UserError where both are to write the same file */
-    void requireOtherThan(Output other) {
+    public void requireOtherThan(Output other) {
         if (path != null && other.path != null && destination().equals(other.destination()))
             throw new UserError(
                     option + " and " + other.option + " both write " + path + "; give them different files");
@@ -176,11 +176,11 @@ public final class Output {
                 && (Files.isRegularFile(path) || Files.notExists(path, LinkOption.NOFOLLOW_LINKS));
     }
 
-    static Content text(String text) {
+    public static Content text(String text) {
         return out -> out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    static Content json(Object document) {
+    public static Content json(Object document) {
         return out -> {
             out.write(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(document));
             out.write('\n');

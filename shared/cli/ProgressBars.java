@@ -5,13 +5,13 @@ import bench.report.Table;
 import java.util.function.Consumer;
 
 /** Draws the progress of a check, with one bar for each phase. */
-final class ProgressBars implements Consumer<Monitor.Progress>, AutoCloseable {
+public final class ProgressBars implements Consumer<Monitor.Progress>, AutoCloseable {
     private final Table table;
     private final String name;
     private Table.Progress bar = Table.Progress.HIDDEN;
     private long drawn;
 
-    ProgressBars(Table table, String name) {
+    public ProgressBars(Table table, String name) {
         this.table = table;
         this.name = name;
     }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import workshop.notebook.Notebook;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
@@ -24,6 +23,7 @@ import score.Scoring;
 import score.SweepArgument;
 import workshop.Workspace;
 import workshop.exercise.Catalog;
+import workshop.notebook.Notebook;
 
 /** Measures designs: the course's solutions and variants, or a user's own nodes. */
 @Command(

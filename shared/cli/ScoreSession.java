@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
-import workshop.notebook.Notebook;
 import score.ChapterHeader;
 import score.Comparisons;
 import score.Contest;
@@ -29,6 +28,7 @@ import score.Scoring;
 import score.Sweep;
 import score.SweepArgument;
 import score.Sweeps;
+import workshop.notebook.Notebook;
 
 /** Measures and prints for {@code score}. If it is interrupted, it still prints and writes what is finished. */
 record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles files, PrintWriter out) {

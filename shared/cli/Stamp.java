@@ -26,7 +26,7 @@ public record Stamp(String command) {
      *
      * @param text the file that {@code --text} names; the option is left out because a reader does not need it
      */
-    String prompt(Path text) {
+    public String prompt(Path text) {
         String typed = command.replace(" --text " + Shell.quoted(text.toString()), "")
                 .replace(" " + Shell.quoted("--text=" + text), "");
         return "$ " + typed + "\n";

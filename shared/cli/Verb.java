@@ -13,9 +13,9 @@ import picocli.CommandLine.Spec;
 
 /** The form of help and the streams that the user's verbs share. A verb returns one of the {@link ExitCodes}. */
 @Command(exitCodeListHeading = "%nExit codes:%n", mixinStandardHelpOptions = true, usageHelpAutoWidth = true)
-abstract class Verb implements Callable<Integer> {
+public abstract class Verb implements Callable<Integer> {
     @Spec
-    CommandSpec spec;
+    protected CommandSpec spec;
 
     static int exitCode(Verdict verdict) {
         return switch (verdict) {
@@ -25,16 +25,16 @@ abstract class Verb implements Callable<Integer> {
         };
     }
 
-    PrintWriter out() {
+    protected PrintWriter out() {
         return spec.commandLine().getOut();
     }
 
-    PrintWriter err() {
+    protected PrintWriter err() {
         return spec.commandLine().getErr();
     }
 
     /** Prints a line with its control characters escaped. */
-    void print(String line) {
+    protected void print(String line) {
         out().println(Excerpt.escaped(line));
     }
 

@@ -2,12 +2,12 @@ package score;
 
 import bench.check.Target;
 import bench.checker.Anomaly;
+import bench.gallery.Exhibit;
+import bench.gallery.Variant;
 import bench.run.Stage;
 import bench.run.Verdict;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import bench.gallery.Exhibit;
-import bench.gallery.Variant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

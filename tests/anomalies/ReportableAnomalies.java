@@ -2,10 +2,10 @@ package anomalies;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import bench.gallery.Exhibit;
 import bench.workload.JepsenModel;
 import bench.workload.Options;
 import bench.workload.Workloads;
-import bench.gallery.Exhibit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import bench.source.SourceProblem;
 import bench.gallery.Variant;
+import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -100,7 +100,8 @@ class BrokerDependencyTest {
         noClasses()
                 .that(check.or(resideOutsideOfPackage("broker..")))
                 .should()
-                .dependOnClassesThat(resideInAnyPackage("broker..", "org.apache.kafka..").and(not(check)))
+                .dependOnClassesThat(
+                        resideInAnyPackage("broker..", "org.apache.kafka..").and(not(check)))
                 .check(SHARED);
     }
 }

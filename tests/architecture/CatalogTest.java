@@ -138,7 +138,7 @@ class CatalogTest {
     void aVerbPassesItsNameOn() throws IOException {
         for (var name : names()) {
             var arguments = aliases().get(name).path("arguments");
-            if (script(name).equals("shared/cli/Bench.java") || !arguments.isMissingNode()) {
+            if (script(name).matches(".*/(Bench|Tools)\\.java") || !arguments.isMissingNode()) {
                 assertEquals(
                         name.equals("test-long") ? "--long" : name,
                         arguments.path(0).asString(""));

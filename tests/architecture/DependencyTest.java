@@ -304,16 +304,9 @@ class DependencyTest {
         WORKSHOP_JUDGE("workshop.judge", "score", "workshop.exercise", "bench..", "sim..", "node"),
         WATCH("workshop.watch", "score", "workshop", "workshop.exercise", "workshop.judge", "bench..", "sim..", "node"),
         LIBRARY("junit.library", "node"),
-        VERBS(
-                "cli",
-                "score",
-                "workshop..",
-                "junit.library",
-                "broker.check",
-                "tools..",
-                "bench..",
-                "sim..",
-                "node"),
+        VERBS("cli", "score", "workshop..", "junit.library", "broker.check", "bench..", "sim..", "node"),
+        GALLERY_RUNS("tools.gallery", "bench..", "sim..", "node"),
+        TOOLS("tools", "tools..", "cli", "score", "workshop..", "bench..", "sim..", "node"),
         CATALOG("cli.catalog"),
         FORMAT("tools.format");
 
@@ -342,8 +335,7 @@ class DependencyTest {
                     "broker.check",
                     "junit.library",
                     "tools..")
-            .and(JavaClass.Predicates.resideOutsideOfPackages(
-                    "tools.jackson..", "tools.lint"));
+            .and(JavaClass.Predicates.resideOutsideOfPackages("tools.jackson..", "tools.lint"));
 
     private static final JavaClasses OURS = SharedClasses.ALL.that(HAS_RULES);
 
@@ -385,10 +377,10 @@ class DependencyTest {
     }
 
     @Test
-    void onlyTheVerbsUseTheMaintainersTools() {
+    void onlyMaintainersCodeUsesTheirTools() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("cli..", "tools..")
+                .resideOutsideOfPackages("tools..", "broker.benchmark..")
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("tools..")
                         .and(JavaClass.Predicates.resideOutsideOfPackage("tools.jackson..")))
@@ -410,7 +402,7 @@ class DependencyTest {
     void onlyWhatAPersonSeesUsesOtherLibraries() {
         var others = new TreeMap<String, List<String>>();
         for (var type : OURS) {
-            if (List.of("cli", "bench.report", "bench.launch", "workshop.watch", "tools.format")
+            if (List.of("cli", "tools", "bench.report", "bench.launch", "workshop.watch", "tools.format")
                     .contains(type.getPackageName())) continue;
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 var target = dependency.getTargetClass().getBaseComponentType();

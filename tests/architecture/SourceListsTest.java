@@ -26,7 +26,8 @@ class SourceListsTest {
     @Test
     void theBrokerNamesEveryFileOfItsServer() throws Exception {
         Path broker = Path.of("shared/broker");
-        List<Path> clients = List.of(broker.resolve("benchmark"), broker.resolve("check"), broker.resolve("kafkaclient"));
+        List<Path> clients =
+                List.of(broker.resolve("benchmark"), broker.resolve("check"), broker.resolve("kafkaclient"));
         List<Path> server = javaFiles(broker).stream()
                 .filter(file -> clients.stream().noneMatch(file::startsWith))
                 .toList();

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import bench.process.Children;
-import broker.raft.Deadline;
 import broker.check.BrokerProgram;
 import broker.check.LocalCluster;
+import broker.raft.Deadline;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

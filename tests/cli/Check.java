@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.Tools;
 
 /**
  * What a command line came to.
@@ -34,7 +35,7 @@ public record Check(int exit, String out, String err) {
     public static Check run(String... arguments) {
         var out = new StringWriter();
         var err = new StringWriter();
-        int exit = Bench.commandLine(arguments)
+        int exit = Tools.commandLine(arguments)
                 .setDefaultValueProvider(Check::defaultValue)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
@@ -55,7 +56,7 @@ public record Check(int exit, String out, String err) {
 
     /** Returns the parser of each verb. */
     public static List<CommandLine> verbs() {
-        return List.copyOf(Bench.commandLine().getSubcommands().values());
+        return List.copyOf(Tools.commandLine().getSubcommands().values());
     }
 
     /** Keeps the results folders of process runs out of the repository. */

@@ -198,7 +198,7 @@ final class CheckTest {
     void helpListsTheOptions() {
         var help = Check.run("check", "--help");
         help.passes();
-        var command = Bench.commandLine().getSubcommands().get("check");
+        var command = Bench.commandLine(List.of()).getSubcommands().get("check");
         for (var option : command.getCommandSpec().options()) {
             String row = " {2}(-\\w,| {3}) " + option.longestName() + "([= ].*)?";
             assertTrue(option.hidden() || help.out().lines().anyMatch(line -> line.matches(row)), option::longestName);
@@ -217,7 +217,7 @@ final class CheckTest {
                 screen.stream().filter(line -> line.startsWith("  ./jbang ")).toList();
         assertEquals(3, examples.size());
         for (String example : examples) {
-            Bench.commandLine("check")
+            Bench.commandLine(List.of(), "check")
                     .parseArgs(example.replace("  ./jbang ", "").split(" "));
         }
     }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;
+import tools.Tools;
 
 /** When the bench itself is wrong, nobody looks for the mistake in a node. */
 final class DefectTest {
@@ -25,7 +26,7 @@ final class DefectTest {
     @Test
     void isTellableFromAFailureAndLeavesItsDetails() throws IOException {
         var err = new StringWriter();
-        int exit = Bench.commandLine()
+        int exit = Tools.commandLine()
                 .addSubcommand(new Broken())
                 .setErr(new PrintWriter(err))
                 .execute("broken");

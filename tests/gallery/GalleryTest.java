@@ -3,14 +3,12 @@ package gallery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bench.gallery.Exhibit;
-import bench.gallery.Gallery;
 import bench.check.Monitor;
 import bench.checker.Checker;
+import bench.gallery.Exhibit;
 import bench.source.SourceProblem;
 import bench.workload.AdministeredWorkload;
 import bench.workload.Workloads;
-import bench.gallery.Gallery.LookAlike;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.Matrix;
+import tools.gallery.Gallery;
+import tools.gallery.Gallery.LookAlike;
 
 /** Each wrong node is caught for what is wrong with it, and a right one beside it is not. */
 @Execution(ExecutionMode.CONCURRENT)

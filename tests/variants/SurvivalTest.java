@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.gallery.Variant;
 import bench.run.Outcome;
 import bench.run.Stage;
 import bench.run.Trial;
@@ -12,7 +13,6 @@ import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import bench.gallery.Variant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

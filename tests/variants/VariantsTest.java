@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation;
 import bench.explain.story.PrintedTrace;
+import bench.gallery.Exhibit;
+import bench.gallery.Variant;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
@@ -15,10 +17,6 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.gallery.Exhibit;
-import bench.gallery.Gallery;
-import bench.gallery.Gallery.LookAlike;
-import bench.gallery.Variant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -32,6 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.Matrix;
 import testing.Runs;
+import tools.gallery.Gallery;
+import tools.gallery.Gallery.LookAlike;
 
 /** Each variant is what its header says: right, or wrong in the way that stands there. */
 @Execution(ExecutionMode.CONCURRENT)

@@ -55,7 +55,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
      * @param isForbidden whether the task of the run's stage forbids it, so that it fails whatever the checker says
      */
     public record Claim(String anomaly, Severity severity, Pattern told, boolean isForbidden) {
-        boolean isMetBy(Anomaly found) {
+        public boolean isMetBy(Anomaly found) {
             return found.type().equals(anomaly)
                     && (isForbidden || found.severity() == severity)
                     && told.matcher(found.text()).find();
@@ -120,7 +120,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
      * @return its exhibits; none where it has no header
      * @throws SourceProblem where the header is not complete or cannot be understood
      */
-    static List<Exhibit> in(NodeSource source, Path root) throws SourceProblem {
+    public static List<Exhibit> in(NodeSource source, Path root) throws SourceProblem {
         var drafts = new ArrayList<Draft>();
         var lines = HEADER.matcher(source.text());
         while (lines.find()) {
@@ -168,7 +168,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
     }
 
     /** The runs that have to show it. */
-    List<Trial> trials() {
+    public List<Trial> trials() {
         return trials(run);
     }
 
@@ -182,7 +182,7 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
     }
 
     /** Whether two runs of one seed have to differ. */
-    boolean isOfDeterminism() {
+    public boolean isOfDeterminism() {
         return claims.stream().anyMatch(claim -> claim.anomaly.equals("not deterministic"));
     }
 

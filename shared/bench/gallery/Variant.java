@@ -72,7 +72,7 @@ public record Variant(
 
     private static List<Variant> of(String prefix, Path root) throws SourceProblem {
         var variants = new ArrayList<Variant>();
-        for (var file : Gallery.files(folder(root)))
+        for (var file : NodeFolder.files(folder(root)))
             if (String.valueOf(file.getFileName()).startsWith(prefix)) variants.add(of(NodeSource.read(file), root));
         return variants;
     }

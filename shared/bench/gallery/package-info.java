@@ -1,2 +1,2 @@
-/** Tests the judge on known nodes. Internal: any release may change it. */
+/** The headers of variants and of known wrong nodes. Internal: any release may change it. */
 package bench.gallery;

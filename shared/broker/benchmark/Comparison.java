@@ -3,6 +3,7 @@ package broker.benchmark;
 import static bench.support.Grid.number;
 
 import bench.support.Grid;
+import broker.benchmark.Load.Throughput;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import broker.benchmark.Load.Throughput;
 import tools.measure.kit.Samples;
 
 /** The throughput of our broker and of Apache Kafka under the same load, over several runs. */

@@ -16,13 +16,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import junit.library.Contents;
+import junit.library.SimulatorLibrary;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import junit.library.Contents;
-import junit.library.SimulatorLibrary;
 
 /** The {@code install} verb. It packs the classes that it runs from. */
 @Command(

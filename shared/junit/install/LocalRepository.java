@@ -14,10 +14,10 @@ import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import junit.library.Jars;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
-import junit.library.Jars;
 
 /** A folder with the layout of Maven's local repository. */
 record LocalRepository(Path folder) {

@@ -1,12 +1,9 @@
 package junit.library;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** What a test of a node needs besides the kernel: the simulator, the judge and the JUnit extension. */
 public final class SimulatorLibrary {

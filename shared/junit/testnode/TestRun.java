@@ -33,16 +33,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
  */
 final class TestRun implements TestExecutionListener {
     /** Frames in these packages say nothing about the test or the node. */
-    private static final List<String> LIBRARIES = List.of(
-            "java.",
-            "jdk.",
-            "org.junit.",
-            "org.opentest4j.",
-            "picocli.",
-            "junit.",
-            "bench.",
-            "sim.",
-            "node.");
+    private static final List<String> LIBRARIES =
+            List.of("java.", "jdk.", "org.junit.", "org.opentest4j.", "picocli.", "junit.", "bench.", "sim.", "node.");
 
     private static final int MAX_FRAMES = 8;
     private static final int MAX_CAUSES = 4;

@@ -2,8 +2,8 @@ package score.plot;
 
 import java.util.List;
 import java.util.Map;
-import score.plot.Point.Tone;
 import score.Figure;
+import score.plot.Point.Tone;
 
 /** Shows the trade-off between the designs of a table: their server messages against their latency or lag. */
 public record Plot(String stage, List<Design> designs, List<Step> steps) {

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
-import score.plot.Point.Tone;
 import score.Figure;
 import score.Sweeps;
+import score.plot.Point.Tone;
 
 /** Shows what each value of a learner's constant costs, against the stage's limits. */
 public final class SweepPlot {

@@ -104,7 +104,8 @@ public final class Distribution implements Closeable {
         }
         NodeSource script = NodeSource.read(root.resolve(OfflineCatalog.JUDGE_SCRIPT));
         var arguments = new ArrayList<>(NodeJar.runtimeOptions(script));
-        arguments.addAll(script.directives("MAIN"));
+        arguments.addAll(
+                NodeSource.read(root.resolve(OfflineCatalog.TOOLS_SCRIPT)).directives("MAIN"));
         zip.add("lib/judge.args", lines(arguments));
     }
 

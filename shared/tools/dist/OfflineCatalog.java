@@ -27,11 +27,14 @@ record OfflineCatalog(String text, List<String> omitted, Set<String> omittedScri
     static final String FILE = "jbang-catalog.json";
     static final String JUDGE_SCRIPT = "shared/cli/Bench.java";
 
+    /** The archive's compiled judge is this script, so there the judge's script has the maintainers' verbs too. */
+    static final String TOOLS_SCRIPT = "shared/tools/Tools.java";
+
     /** Verbs of the judge that start one of the omitted scripts. */
     private static final Set<String> NEED_A_CLONE = Set.of("dist", "cluster", "durability");
 
     static OfflineCatalog of(Path root) throws IOException {
-        String complete = Files.readString(root.resolve(FILE));
+        String complete = Files.readString(root.resolve(FILE)).replace(TOOLS_SCRIPT, JUDGE_SCRIPT);
         var omitted = new ArrayList<String>();
         var omittedScripts = new HashSet<String>();
         for (Map.Entry<String, JsonNode> alias :

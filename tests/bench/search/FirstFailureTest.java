@@ -3,6 +3,7 @@ package bench.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.gallery.Exhibit;
 import bench.report.SearchResult;
 import bench.report.Table;
 import bench.run.Schedule;
@@ -10,7 +11,6 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.gallery.Exhibit;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import bench.checker.counter.CounterAction.Add;
+import bench.gallery.Exhibit;
 import bench.run.Schedule;
 import bench.run.Script;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Workloads;
-import bench.gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

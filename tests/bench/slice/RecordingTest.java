@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.gallery.Exhibit;
 import bench.run.Outcome;
 import bench.run.Simulation;
 import bench.run.Trial;
@@ -11,8 +12,6 @@ import bench.slice.Step.Kind;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.workload.Options;
-import bench.gallery.Exhibit;
-import bench.gallery.Gallery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import sim.event.Trace;
 import testing.Matrix;
 import testing.Runs;
+import tools.gallery.Gallery;
 
 class RecordingTest {
     /** Each entry of {@code ways} gets {@code value} by another way, past a decoy that is equal to it. */

@@ -11,7 +11,7 @@
 //SOURCES Soak.java
 //SOURCES Trickle.java
 //SOURCES ../*.java
-//SOURCES ../../../cli/Bench.java
+//SOURCES ../../../tools/Tools.java
 //RUNTIME_OPTIONS -Dorg.slf4j.simpleLogger.defaultLogLevel=off
 // The judge brings a second SLF4J provider:
 //RUNTIME_OPTIONS -Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider -Dslf4j.internal.verbosity=WARN
@@ -23,6 +23,16 @@ import bench.process.Children;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
+import broker.benchmark.BrokerService;
+import broker.benchmark.Comparison;
+import broker.benchmark.Comparison.Contender;
+import broker.benchmark.Load;
+import broker.benchmark.Load.Throughput;
+import broker.benchmark.LogService;
+import broker.benchmark.Report;
+import broker.benchmark.Scratch;
+import broker.benchmark.TuningStudy;
+import broker.benchmark.comparison.ApacheKafka.Flush;
 import broker.check.BrokerProgram;
 import broker.check.ClusterException;
 import broker.check.LocalCluster;
@@ -30,7 +40,6 @@ import broker.check.Ports;
 import broker.check.RequestException;
 import cli.Output;
 import cli.Stamp;
-import broker.benchmark.comparison.ApacheKafka.Flush;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,15 +55,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import broker.benchmark.BrokerService;
-import broker.benchmark.Comparison;
-import broker.benchmark.Comparison.Contender;
-import broker.benchmark.Load;
-import broker.benchmark.Load.Throughput;
-import broker.benchmark.LogService;
-import broker.benchmark.Report;
-import broker.benchmark.Scratch;
-import broker.benchmark.TuningStudy;
 import tools.measure.Checkout;
 
 /**

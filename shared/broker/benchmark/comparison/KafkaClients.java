@@ -1,5 +1,6 @@
 package broker.benchmark.comparison;
 
+import broker.benchmark.LogService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +16,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
-import broker.benchmark.LogService;
 
 /** The benchmark's clients for any cluster that speaks Kafka's protocol, so both systems get the same requests. */
 final class KafkaClients implements LogService {

@@ -3,10 +3,10 @@ package bench.report.html;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.gallery.Exhibit;
 import bench.run.Outcome;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.gallery.Exhibit;
 import java.nio.file.Path;
 import java.util.Optional;
 import node.Json;

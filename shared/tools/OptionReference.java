@@ -1,18 +1,18 @@
-package cli;
+package tools;
 
+import cli.Bench;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Renders the help of the judge's verbs as AsciiDoc, so that the manual and {@code --help} have one source. */
+/** Renders the help of the users' verbs as AsciiDoc, so that the manual and {@code --help} have one source. */
 final class OptionReference {
     private static final String REFERENCE = """
         [[options]]
@@ -20,9 +20,6 @@ final class OptionReference {
 
         %s\
         """;
-
-    /** These have a row in {@code docs/carrying-on.adoc} instead. */
-    private static final Pattern MAINTAINERS_VERBS = Pattern.compile("bench-.*|gallery|soak|dist");
 
     private static final String TABLE = """
 
@@ -50,21 +47,17 @@ final class OptionReference {
 
     private OptionReference() {}
 
-    static String of(CommandSpec judge) {
+    static String render() {
         var sections = new ArrayList<String>();
         var firstVerbs = new HashMap<Row, String>();
-        for (CommandLine command : judge.subcommands().values()) {
+        for (CommandLine command : Bench.commandLine(List.of()).getSubcommands().values()) {
             CommandSpec verb = command.getCommandSpec();
-            if (!verb.usageMessage().hidden() && !isForMaintainers(verb)) {
+            if (!verb.usageMessage().hidden()) {
                 sections.add(section(verb, firstVerbs));
                 rows(verb).forEach(row -> firstVerbs.putIfAbsent(row, verb.name()));
             }
         }
         return REFERENCE.formatted(String.join("\n", sections));
-    }
-
-    private static boolean isForMaintainers(CommandSpec verb) {
-        return MAINTAINERS_VERBS.matcher(verb.name()).matches();
     }
 
     /** @param firstVerbs the rows of earlier sections, which this one names without repeating them */

@@ -1,4 +1,4 @@
-package bench.gallery;
+package tools.gallery;
 
 import bench.check.CheckRequest;
 import bench.check.CheckResult;
@@ -9,14 +9,13 @@ import bench.check.Run;
 import bench.check.StopRule;
 import bench.check.Subject;
 import bench.checker.Anomaly;
+import bench.gallery.Exhibit;
+import bench.gallery.Exhibit.Claim;
+import bench.gallery.NodeFolder;
 import bench.plan.SeedChoice;
 import bench.run.Outcome;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.gallery.Exhibit.Claim;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,21 +63,10 @@ public final class Gallery {
     /** Returns all exhibits, ordered by file name. */
     public static List<Exhibit> exhibits(Path root) throws SourceProblem {
         var exhibits = new ArrayList<Exhibit>();
-        for (Path file : files(nodes(root))) {
+        for (Path file : NodeFolder.files(nodes(root))) {
             exhibits.addAll(Exhibit.in(NodeSource.read(file), root));
         }
         return exhibits;
-    }
-
-    static List<Path> files(Path folder) throws SourceProblem {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !file.getFileName().toString().startsWith("."))
-                    .sorted()
-                    .toList();
-        } catch (IOException | UncheckedIOException e) {
-            throw new SourceProblem("the folder " + folder + " cannot be read: " + e.getMessage());
-        }
     }
 
     public static SequencedSet<LookAlike> lookAlikes(List<Exhibit> exhibits) {

@@ -1,4 +1,4 @@
-package cli;
+package tools;
 
 import static bench.support.Grid.number;
 
@@ -10,6 +10,9 @@ import bench.support.Folders;
 import bench.support.Grid;
 import bench.support.Repository;
 import bench.support.UserError;
+import cli.Bench;
+import cli.Output;
+import cli.Stamp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package cli;
+package tools;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class OptionReferenceTest {
     @Test
     void itEscapesMarkupAndOmitsHiddenVerbs() {
-        String reference = OptionReference.of(Bench.commandLine().getCommandSpec());
+        String reference = OptionReference.render();
         assertTrue(reference.contains("|`+[STAGE\\|FILE...]+` |"), reference);
         assertTrue(reference.contains("`+{stage}+`"), reference);
         assertFalse(reference.contains("compile-node"), reference);

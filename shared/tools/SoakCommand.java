@@ -1,4 +1,4 @@
-package cli;
+package tools;
 
 import bench.check.CheckResult;
 import bench.check.Checks;
@@ -13,6 +13,8 @@ import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
+import cli.Bench;
+import cli.Verb;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,9 @@
-package cli;
+package tools;
 
+import cli.Output;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** Writes the {@link OptionReference}. The book runs this verb when it refreshes its generated files. */
 @Command(
@@ -13,14 +12,11 @@ import picocli.CommandLine.Spec;
         hidden = true,
         mixinStandardHelpOptions = true)
 final class GenerateReferenceCommand implements Runnable {
-    @Spec
-    private CommandSpec spec;
-
     @Option(names = "--adoc", paramLabel = "OUT", required = true, description = "The AsciiDoc file to write.")
     private Path adoc;
 
     @Override
     public void run() {
-        new Output("--adoc", adoc).write(Output.text(OptionReference.of(spec.parent())));
+        new Output("--adoc", adoc).write(Output.text(OptionReference.render()));
     }
 }

@@ -1,4 +1,4 @@
-package cli;
+package tools;
 
 import bench.edn.KvNotation;
 import bench.history.BadHistory;
@@ -7,6 +7,8 @@ import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
+import cli.Bench;
+import cli.HistorySource;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -167,7 +169,7 @@ final class BenchJudgeCommand implements Callable<Integer> {
                 "-Dbench.root=" + Repository.root(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                Bench.class.getName()));
+                Tools.class.getName()));
         command.addAll(List.of(
                 spec.name(), "--here", "--seeds=" + seeds, "--operations=" + operations, "--seconds=" + seconds, "--"));
         command.addAll(parts);

@@ -1,4 +1,4 @@
-package cli;
+package tools;
 
 import static bench.support.Grid.number;
 
@@ -11,6 +11,9 @@ import bench.support.Grid;
 import bench.support.Repository;
 import bench.support.UserError;
 import bench.workload.KafkaWorkload;
+import cli.BinCommand;
+import cli.Output;
+import cli.Stamp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

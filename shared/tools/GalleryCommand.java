@@ -1,18 +1,18 @@
-package cli;
+package tools;
 
 import bench.check.Monitor;
 import bench.checker.Anomaly.Severity;
+import bench.gallery.Exhibit;
 import bench.report.Table;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
-import bench.gallery.Exhibit;
-import bench.gallery.Gallery;
-import bench.gallery.Gallery.Catch;
-import bench.gallery.Gallery.Clearance;
-import bench.gallery.Gallery.LookAlike;
-import bench.gallery.Report;
+import cli.Bench;
+import cli.Output;
+import cli.ProgressBars;
+import cli.Stamp;
+import cli.Verb;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +23,11 @@ import java.util.concurrent.Future;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.gallery.Gallery;
+import tools.gallery.Gallery.Catch;
+import tools.gallery.Gallery.Clearance;
+import tools.gallery.Gallery.LookAlike;
+import tools.gallery.Report;
 
 /** Judges the judge by nodes of which it is known what is wrong with them. */
 @Command(

@@ -1,9 +1,12 @@
-package cli;
+package tools;
 
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
+import cli.Bench;
+import cli.Output;
+import cli.Verb;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package cli;
+package tools;
 
 import static bench.support.Grid.number;
 

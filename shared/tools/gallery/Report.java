@@ -1,10 +1,11 @@
-package bench.gallery;
+package tools.gallery;
 
-import bench.gallery.Gallery.Catch;
-import bench.gallery.Gallery.Clearance;
+import bench.gallery.Exhibit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import tools.gallery.Gallery.Catch;
+import tools.gallery.Gallery.Clearance;
 
 /**
  * What the gallery's run showed, as data. This is what {@code gallery --json} writes, names in snake case.
