@@ -3,7 +3,6 @@
 package node;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
@@ -51,23 +50,6 @@ public final class Json {
     /** Returns a cache of a mapper's readers, by the type that they read. */
     public static ClassValue<ObjectReader> readers(JsonMapper mapper) {
         return new ClassCache<>(mapper::readerFor);
-    }
-
-    /** Returns a body's record, or nothing if it does not fit or has more than {@code otherFields} further fields. */
-    public static <R> Optional<R> readPlain(ObjectNode body, Class<R> record, int otherFields) {
-        if (!record.isRecord() || body.size() - record.getRecordComponents().length > otherFields) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(read(body, record));
-        } catch (JacksonException _) {
-            return Optional.empty();
-        }
-    }
-
-    /** Returns how much of a tree is still text. That is always 0, because Jackson parses a tree whole. */
-    public static int unparsedLength(JsonNode json) {
-        return 0;
     }
 
     static <R> R read(ObjectNode body, Class<R> record) {

@@ -1,6 +1,7 @@
 package book;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Runs.firstFailure;
 
@@ -148,7 +149,7 @@ class OwnWorkloadTest {
             }
         });
         shrinker.shrink();
-        assertTrue(shrinker.isMinimal());
+        assertFalse(shrinker.isCutShort());
     }
 
     @Test

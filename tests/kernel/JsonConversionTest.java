@@ -27,7 +27,6 @@ import node.Json;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 class JsonConversionTest {
     enum Action {
@@ -65,15 +64,6 @@ class JsonConversionTest {
 
         assertEquals(Json.MAPPER.readTree("{\"action\": \"USUŃ\", \"数\": 2}"), tree);
         assertEquals(COMMAND, Json.fromTree(tree, Command.class));
-    }
-
-    @Test
-    void aPlainReadAllowsOnlySoManyOtherFields() {
-        ObjectNode body = Json.toTree(COMMAND).asObject().put("type", "command");
-
-        assertEquals(Optional.of(COMMAND), Json.readPlain(body, Command.class, 1));
-        assertEquals(Optional.empty(), Json.readPlain(body, Command.class, 0));
-        assertEquals(Optional.empty(), Json.readPlain(body.without("action"), Command.class, 1));
     }
 
     enum Vote {

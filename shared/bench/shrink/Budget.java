@@ -12,7 +12,6 @@ final class Budget {
     private long messagesLeft;
     private int runs;
     private boolean isCutShort;
-    private volatile boolean isStopped;
 
     Budget(SameFailure failure) {
         if (failure.breaksStepRule()) {
@@ -24,7 +23,7 @@ final class Budget {
 
     /** Returns whether one more run may start. A refusal cuts the shrinking short. */
     boolean requestRun() {
-        if (isStopped || messagesLeft < 0) {
+        if (messagesLeft < 0) {
             cutShort();
         }
         return !isCutShort;
@@ -35,20 +34,12 @@ final class Budget {
         messagesLeft -= outcome.stats().allMessages() + OVERHEAD_PER_RUN;
     }
 
-    void stop() {
-        isStopped = true;
-    }
-
     void cutShort() {
         isCutShort = true;
     }
 
     boolean isCutShort() {
         return isCutShort;
-    }
-
-    boolean isOver() {
-        return isStopped || isCutShort;
     }
 
     int runs() {

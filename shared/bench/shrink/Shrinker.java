@@ -88,11 +88,6 @@ public final class Shrinker {
         } while (smallest.failure() != before);
     }
 
-    /** Makes {@link #shrink} return soon, with the smallest failure so far. Any thread may call it. */
-    public void stop() {
-        budget.stop();
-    }
-
     /** Returns how many runs it has tried. */
     public int runs() {
         return budget.runs() + smallest.sameFailure().runs();
@@ -101,16 +96,6 @@ public final class Shrinker {
     /** Whether it had to end before the passes were done. */
     public boolean isCutShort() {
         return budget.isCutShort();
-    }
-
-    /**
-     * Whether the failure needs each remaining operation and fault. A schedule starts several operations at once even
-     * if the failure does not need that, so such a run can have harmless races.
-     */
-    public boolean isMinimal() {
-        boolean hasOneOperation =
-                smallest.trial().script().isPresent() && smallest.cues().size() < 2;
-        return !isCutShort() && (smallest.trial().schedule().isEmpty() || hasOneOperation);
     }
 
     /** Returns a trial without a schedule in which the operations of {@code script} start about a second apart. */

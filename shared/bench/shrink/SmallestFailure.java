@@ -80,7 +80,7 @@ final class SmallestFailure {
 
     /** Calls {@code proposal} with ever smaller sublists of {@code all}. */
     <T> void minimize(List<T> all, Predicate<List<T>> proposal) {
-        DeltaDebugging.minimize(all, proposal, budget::isOver);
+        DeltaDebugging.minimize(all, proposal, budget::isCutShort);
     }
 
     private boolean tryRun(Run run) {

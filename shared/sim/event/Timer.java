@@ -10,5 +10,4 @@ import java.util.Optional;
  * @param dueNanos by the world's clock
  * @param place the line that set it; the kernel sets a timer of a constructor later, so that one has none
  */
-public record Timer(
-        int event, String node, Optional<Integer> task, Duration delay, long dueNanos, Optional<Place> place) {}
+public record Timer(int event, String node, Duration delay, long dueNanos, Optional<Place> place) {}

@@ -198,7 +198,7 @@ public final class Trace implements Recorder {
     public void scheduled(String node, Duration delay) {
         if (walksStacks && looksIntoNodes && servers.contains(node) && delay.isPositive() && !Place.isInRpc()) {
             long dueNanos = clock.getAsLong() + Math.min(TimeUnit.NANOSECONDS.convert(delay), Long.MAX_VALUE / 2);
-            timers.add(new Timer(events.size(), node, runningTask(), delay, dueNanos, Place.here()));
+            timers.add(new Timer(events.size(), node, delay, dueNanos, Place.here()));
         }
     }
 

@@ -18,17 +18,13 @@ public final class NodeEnvironment {
 
     /** Serves node code outside any run, such as a constructor that is being tried out. */
     private static final ThreadLocal<NodeEnvironment> DETACHED = ThreadLocal.withInitial(
-            () -> new NodeEnvironment(InstantSource.fixed(Instant.EPOCH), () -> 0, new SplittableRandom(0)));
+            () -> new NodeEnvironment("", InstantSource.fixed(Instant.EPOCH), () -> 0, new SplittableRandom(0)));
 
     private final String nodeId;
     private final InstantSource wallClock;
     private final LongSupplier elapsedNanos;
     private final RandomGenerator random;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
-
-    public NodeEnvironment(InstantSource wallClock, LongSupplier elapsedNanos, RandomGenerator random) {
-        this("", wallClock, elapsedNanos, random);
-    }
 
     public NodeEnvironment(String nodeId, InstantSource wallClock, LongSupplier elapsedNanos, RandomGenerator random) {
         this.nodeId = nodeId;

@@ -59,11 +59,6 @@ public final class Linearization<S, A> {
         pass = new OrderSearch<>(model, this.calls, repeatableKinds, budget);
     }
 
-    /** Classes that were compiled against {@link Model} link to this signature. */
-    public Linearization(Model<S, A> model, List<Call<A>> calls, long patience) {
-        this((Transitions<S, A>) model, calls, patience);
-    }
-
     /**
      * Decides whether an order exists.
      *

@@ -174,17 +174,19 @@ class ShrinkerTest {
         var subject = subject("tests/gallery/nodes/3c-no-retry.java", "3c");
         var original = subject.firstFailure();
         var found = new ArrayList<Failure>();
-        var shrinkers = new ArrayList<Shrinker>();
         Shrinker.Runner stopping = (trial, seed, trace) -> {
+            if (!found.isEmpty()) {
+                throw new Shrinker.Abandoned();
+            }
             var outcome = subject.run(trial, seed, trace);
             if (outcome.anomalies().stream().map(Anomaly::type).anyMatch(type(original)::equals)) {
                 found.add(new Failure(trial, outcome));
-                shrinkers.getFirst().stop();
             }
             return outcome;
         };
-        shrinkers.add(new Shrinker(stopping, type(original), original));
-        assertEquals(List.of(shrinkers.getFirst().shrink()), found);
+        var shrinker = new Shrinker(stopping, type(original), original);
+        assertEquals(List.of(shrinker.shrink()), found);
+        assertTrue(shrinker.isCutShort());
         assertEquals(type(original), type(found.getFirst()));
     }
 }
