@@ -4,11 +4,11 @@ import bench.source.NodeSource;
 import bench.source.ScriptHeader;
 import bench.source.SourceProblem;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import text.Utf8;
 
 /**
  * The source of a solution, a variant or another node.
@@ -49,7 +49,7 @@ public record DesignFile(Path root, Path path) {
     }
 
     public String text() throws IOException {
-        return Files.readString(root.resolve(path));
+        return Utf8.read(root.resolve(path));
     }
 
     /** Returns its {@code // idea:} line, for a cell of a table. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import text.Utf8;
 import workshop.TextFiles;
 
 /**
@@ -39,7 +40,7 @@ record Excerpt(Page page, Part part) {
         if (!Files.isRegularFile(page.root().resolve(file()))) {
             throw page.problem(part.beginLine(), "file not found: " + file());
         }
-        String text = TextFiles.normalized(Page.read(page.root(), file()).text());
+        String text = read();
         List<String> lines = text.lines().toList();
         int begin = 0;
         int end = lines.size();
@@ -65,6 +66,14 @@ record Excerpt(Page page, Part part) {
             return listing(language(), origin + "\n" + shown);
         }
         return caption() + listing(language(), shown);
+    }
+
+    private String read() throws IOException {
+        try {
+            return TextFiles.normalized(Utf8.read(page.root().resolve(file())));
+        } catch (Utf8.OtherEncodingException e) {
+            throw page.problem(part.beginLine(), e.getMessage());
+        }
     }
 
     /** Relies on the formatter, which indents a member's first and last line by four spaces. */

@@ -2,7 +2,6 @@ package site;
 
 import bench.source.ScriptHeader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import text.Utf8;
 import workshop.notebook.Draft;
 
 /**
@@ -88,9 +88,7 @@ final class LearnerFiles {
 
     /** Returns a file's text with LF line endings. A byte that is not UTF-8 becomes a replacement character. */
     String text(Path file) throws IOException {
-        return new String(bytes(file), StandardCharsets.UTF_8)
-                .replaceFirst("^\uFEFF", "")
-                .replace("\r\n", "\n");
+        return Utf8.lenient(bytes(file)).replace("\r\n", "\n");
     }
 
     static boolean isJava(Path file) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import text.Utf8;
 import workshop.TextFiles;
 
 /**
@@ -28,15 +29,18 @@ public record Page(Path root, Path source, String text) {
                 .toList();
     }
 
-    /** @throws BrokenBook if the file is not UTF-8 */
+    /**
+     * Keeps a byte order mark and the line endings, so that {@link #save} changes only the generated parts.
+     *
+     * @throws BrokenBook if the file is not UTF-8
+     */
     public static Page read(Path root, Path source) throws IOException {
         Path file = root.resolve(source);
         try {
             return new Page(root, source, Files.readString(file));
         } catch (CharacterCodingException e) {
             int line = Press.lineWith(UTF_8.newDecoder().replacement(), file);
-            throw new BrokenBook(
-                    List.of(source + ":" + line + ": this line is not valid UTF-8: save the file as UTF-8"));
+            throw new BrokenBook(List.of(source + ":" + line + ": " + Utf8.OTHER_ENCODING));
         }
     }
 

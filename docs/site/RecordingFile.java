@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
+import text.Utf8;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -54,8 +55,7 @@ public record RecordingFile(int version, String generated, SortedMap<String, Lon
     private boolean isCurrent(Path root) throws IOException {
         for (Map.Entry<String, Long> input : inputs.entrySet()) {
             Path file = root.resolve(input.getKey());
-            if (!Files.isRegularFile(file)
-                    || checksum(new String(Files.readAllBytes(file), UTF_8)) != input.getValue()) {
+            if (!Files.isRegularFile(file) || checksum(Utf8.lenient(Files.readAllBytes(file))) != input.getValue()) {
                 return false;
             }
         }

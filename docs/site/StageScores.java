@@ -44,7 +44,7 @@ public record StageScores(String stage, String arguments, double bound, List<Sco
         }
         JsonNode document;
         try {
-            document = JsonMapper.shared().readTree(Files.readString(file));
+            document = JsonMapper.shared().readTree(Files.readAllBytes(file));
         } catch (JacksonException e) {
             throw unreadable(file, stage, e.getOriginalMessage());
         }
@@ -64,7 +64,7 @@ public record StageScores(String stage, String arguments, double bound, List<Sco
         Path file = root.resolve(Experiments.file(stage));
         try {
             return Files.exists(file)
-                    ? Json.MAPPER.readValue(Files.readString(file), Experiments.class)
+                    ? Json.MAPPER.readValue(Files.readAllBytes(file), Experiments.class)
                     : Experiments.NONE;
         } catch (JacksonException e) {
             throw unreadable(file, stage, e.getOriginalMessage());

@@ -3,7 +3,6 @@ package cli;
 import bench.report.Excerpt;
 import bench.support.UserError;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 import sim.engine.Envelope;
 import sim.service.Services;
+import text.Utf8;
 
 /** Jepsen's three ways to name the nodes. They add up, and {@code --node-count} overrides them all. */
 final class NodeNameOptions {
@@ -71,11 +71,13 @@ final class NodeNameOptions {
             if (Files.size(file) > MAX_FILE_BYTES) {
                 throw new UserError("--nodes-file " + file + " is too large for a list of " + MAX_NODES + " names");
             }
-            String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
+            String text = Utf8.read(file);
             if (text.isBlank()) {
                 throw new UserError("--nodes-file " + file + " is empty. Write one name per line.");
             }
             return text.lines().filter(line -> !line.isBlank()).toList();
+        } catch (Utf8.OtherEncodingException e) {
+            throw new UserError("--nodes-file " + e.getMessage());
         } catch (IOException e) {
             throw new UserError("--nodes-file " + file + " cannot be read: " + UserError.reason(e));
         }

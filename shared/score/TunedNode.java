@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import text.Utf8;
 
 /**
  * Copies a node's sources with one {@link Constant} changed. {@code score --sweep} and the chapters' knobs measure such
@@ -37,7 +38,7 @@ public final class TunedNode {
         if (sources.containsKey(file)) {
             return;
         }
-        String text = Files.readString(file).replaceFirst("\\A\uFEFF", "");
+        String text = Utf8.read(file);
         sources.put(file, text);
         ConstantFinder.in(file, text).forEach(constant -> constants.putIfAbsent(constant.name(), constant));
         for (String reference : new ScriptHeader(text).sources()) {

@@ -69,7 +69,7 @@ public record KeptVersion(String name, Path file, int number) {
 
     private static JsonNode metadata(Path folder) {
         try {
-            return Json.MAPPER.readTree(TextFiles.read(folder.resolve(METADATA_FILE)));
+            return TextFiles.readJson(folder.resolve(METADATA_FILE));
         } catch (IOException | JacksonException e) {
             return Json.MAPPER.missingNode();
         }

@@ -61,10 +61,10 @@ final class ProgressFile {
     /** @throws UserError if the file cannot be read, or if a newer version of the course wrote it */
     Contents contents() {
         try {
-            return parse(Json.MAPPER.readTree(TextFiles.read(file)));
+            return parse(TextFiles.readJson(file));
         } catch (NoSuchFileException e) {
             return new Missing();
-        } catch (TextFiles.NotTextException | JacksonException e) {
+        } catch (TextFiles.TooLargeException | JacksonException e) {
             return new Damaged();
         } catch (IOException e) {
             throw Errors.input("cannot read the progress file: " + UserError.reason(e));

@@ -5,7 +5,6 @@ import bench.support.UserError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -18,19 +17,20 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import node.Json;
+import text.Utf8;
+import tools.jackson.databind.JsonNode;
 
 /** Reads and writes the small text files of a workspace. */
 public final class TextFiles {
     public static final int MAX_BYTES = 1 << 20;
 
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-    /** The file can be read, but it is not a small UTF-8 text. */
-    static final class NotTextException extends IOException {
+    /** The file is larger than {@link #MAX_BYTES}. */
+    static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1;
 
-        NotTextException(String message) {
-            super(message);
+        TooLargeException(Path file) {
+            super(file + " is larger than 1 MB");
         }
     }
 
@@ -38,6 +38,16 @@ public final class TextFiles {
 
     /** Returns the {@link #normalized} text of a UTF-8 file. */
     static String read(Path file) throws IOException {
+        requireSmallFile(file);
+        return normalized(Utf8.read(file));
+    }
+
+    static JsonNode readJson(Path file) throws IOException {
+        requireSmallFile(file);
+        return Json.MAPPER.readTree(Files.readAllBytes(file));
+    }
+
+    private static void requireSmallFile(Path file) throws IOException {
         if (Files.notExists(file)) {
             throw new NoSuchFileException(file.toString());
         }
@@ -45,19 +55,13 @@ public final class TextFiles {
             throw new IOException(file + " is not a regular file"); // Reading a pipe could block for ever.
         }
         if (Files.size(file) > MAX_BYTES) {
-            throw new NotTextException(file + " is larger than 1 MB");
-        }
-        try {
-            return normalized(Files.readString(file));
-        } catch (CharacterCodingException e) {
-            throw new NotTextException(file + " is not valid UTF-8 text");
+            throw new TooLargeException(file);
         }
     }
 
-    /** Removes a byte order mark, and converts line endings to LF. */
+    /** Converts line endings to LF. */
     public static String normalized(String text) {
-        var withoutMark = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-        return withoutMark.replace("\r\n", "\n").replace('\r', '\n');
+        return text.replace("\r\n", "\n").replace('\r', '\n');
     }
 
     /** Creates or replaces a file atomically: a reader, or a crash, sees the old content or the new one. */

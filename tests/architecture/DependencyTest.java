@@ -24,6 +24,7 @@ class DependencyTest {
     enum Folder {
         NODE("node"),
         KV("kv", "node"),
+        TEXT("text"),
         RUNTIME("sim.runtime"),
         FAULTS("sim.fault"),
         SERVICES("sim.service", "node"),
@@ -327,6 +328,7 @@ class DependencyTest {
     private static final DescribedPredicate<JavaClass> HAS_RULES = JavaClass.Predicates.resideInAnyPackage(
                     "node..",
                     "kv..",
+                    "text..",
                     "sim..",
                     "bench..",
                     "cli..",
@@ -360,8 +362,11 @@ class DependencyTest {
     @ParameterizedTest
     @EnumSource
     void folderUsesOnlyWhatIsBelowIt(Folder folder) {
-        var allowed =
-                Stream.concat(Stream.of(folder.folder), folder.mayUse.stream()).toList();
+        var allowed = new ArrayList<>(folder.mayUse);
+        allowed.add(folder.folder);
+        if (folder != Folder.NODE && folder != Folder.KV) {
+            allowed.add(Folder.TEXT.folder); // A node's script does not compile this folder.
+        }
         classes()
                 .that()
                 .resideInAPackage(folder.folder)

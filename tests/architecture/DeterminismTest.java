@@ -46,6 +46,7 @@ class DeterminismTest {
                     "bench.task",
                     "bench.source..",
                     "sim..",
+                    "text..",
                     "bench.run..")
             .and(DescribedPredicate.describe(
                     "are not of the real-time parts",

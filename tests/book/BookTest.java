@@ -293,7 +293,7 @@ class BookTest extends WithPress {
         Files.writeString(chapter, Files.readString(chapter), StandardCharsets.ISO_8859_1);
         var broken = assertThrows(BrokenBook.class, () -> new Site(root, press).build());
         assertEquals(
-                List.of("challenges/1.adoc:3: this line is not valid UTF-8: save the file as UTF-8"),
+                List.of("challenges/1.adoc:3: this is not UTF-8 text. Save it with the encoding UTF-8."),
                 broken.problems());
     }
 

@@ -1,6 +1,5 @@
 package cli;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,6 +18,7 @@ import bench.workload.Workloads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import testing.CommandResult;
 import testing.Jvm;
+import text.Utf8;
 
 /** {@code judge} reads histories in the forms that other tools and people write. */
 final class HistoryFormatsTest {
@@ -124,8 +125,16 @@ final class HistoryFormatsTest {
         judge("cas-register", STALE_READ_AS_JSON_LINES).failsWith(STALE_READ);
         judge("cas-register", "\uFEFF[ " + String.join(",\r\n", events) + "]").failsWith(STALE_READ);
         judge("cas-register", "[" + String.join(",", events) + "]").failsWith("read of 1, from line 1:");
-        var utf16 = Files.writeString(folder.resolve("utf-16.json"), STALE_READ_AS_JSON_LINES, UTF_16);
-        Check.judge("cas-register", utf16).failsWith(STALE_READ);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "UTF-16LE", "ISO-8859-1"})
+    void anotherEncodingIsNamedAsTheCause(Charset encoding) throws IOException {
+        String padding = "\n".repeat(30_000); // so that the parser meets the accent, and not the search for the format
+        for (String history : List.of("{" + padding + ":f :caf\u00e9}", "{\"f\":" + padding + "\"caf\u00e9 noir\"}")) {
+            Path file = Files.writeString(folder.resolve("my history"), history, encoding);
+            Check.judge("cas-register", file).isRefusedForItsInputWith("my history: " + Utf8.OTHER_ENCODING);
+        }
     }
 
     @ParameterizedTest

@@ -46,7 +46,6 @@ public final class EdnReader {
     public EdnReader(Reader reader) throws IOException {
         this.reader = reader;
         this.next = read();
-        if (next == '\uFEFF') next = read(); // the mark some editors begin a file with
     }
 
     /** The line that {@link #next()} has got to, from 1. */

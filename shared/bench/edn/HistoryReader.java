@@ -4,19 +4,16 @@ import bench.history.BadHistory;
 import bench.history.History;
 import bench.history.Position;
 import java.io.BufferedInputStream;
-import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import text.Utf8;
 
 /**
  * Reads a history in EDN or JSON, either as one array or as a sequence of events. The content decides the format, so
@@ -25,9 +22,9 @@ import java.util.zip.ZipException;
 public final class HistoryReader {
     private static final int BUFFER_SIZE = 1 << 16;
     private static final int GZIP_MAGIC = 0x1f8b;
-    private static final int UTF_16_BIG_ENDIAN_BOM = 0xfeff;
-    private static final int UTF_16_LITTLE_ENDIAN_BOM = 0xfffe;
-    private static final char BOM = '\uFEFF';
+
+    /** More than the search for the first key can read, together with the buffers of its reader. */
+    private static final int MAX_LOOKAHEAD = 4 * BUFFER_SIZE;
 
     /**
      * A history from a file.
@@ -42,18 +39,18 @@ public final class HistoryReader {
     public static <A> Recording<A> read(InputStream file, Notation<A> notation) throws IOException {
         var builder = new HistoryBuilder<>(notation);
         try {
-            var text = text(file);
-            if (isJson(text)) {
-                JsonEvents.read(text, builder::add);
+            var bytes = decompressed(file);
+            if (isJson(bytes)) {
+                JsonEvents.read(bytes, builder::add);
             } else {
-                readEdn(text, builder::add);
+                readEdn(Utf8.reader(bytes), builder::add);
             }
         } catch (EOFException e) {
             throw new BadHistory("the compressed file is truncated" + builder.progress() + "; copy it again");
         } catch (ZipException e) {
             throw new BadHistory("the compressed file is damaged" + builder.progress() + ": " + e.getMessage());
         } catch (CharacterCodingException e) {
-            throw new BadHistory("the content" + builder.progress() + " is not UTF-8 text");
+            throw new BadHistory(Utf8.OTHER_ENCODING);
         }
         return builder.finish();
     }
@@ -66,27 +63,9 @@ public final class HistoryReader {
         }
     }
 
-    /** Returns the decompressed and decoded content, without its byte order mark. */
-    private static BufferedReader text(InputStream file) throws IOException {
+    private static BufferedInputStream decompressed(InputStream file) throws IOException {
         var bytes = new BufferedInputStream(file, BUFFER_SIZE);
-        if (firstTwoBytes(bytes) == GZIP_MAGIC) {
-            bytes = new BufferedInputStream(new GZIPInputStream(bytes));
-        }
-        var text =
-                new BufferedReader(new InputStreamReader(bytes, charset(bytes).newDecoder()));
-        text.mark(1);
-        if (text.read() != BOM) {
-            text.reset();
-        }
-        return text;
-    }
-
-    /** Windows PowerShell redirects output as UTF-16. */
-    private static Charset charset(BufferedInputStream bytes) throws IOException {
-        return switch (firstTwoBytes(bytes)) {
-            case UTF_16_BIG_ENDIAN_BOM, UTF_16_LITTLE_ENDIAN_BOM -> StandardCharsets.UTF_16;
-            default -> StandardCharsets.UTF_8;
-        };
+        return firstTwoBytes(bytes) == GZIP_MAGIC ? new BufferedInputStream(new GZIPInputStream(bytes)) : bytes;
     }
 
     private static int firstTwoBytes(BufferedInputStream bytes) throws IOException {
@@ -98,13 +77,14 @@ public final class HistoryReader {
     }
 
     /** The first key of the first event is a string in JSON, and a keyword in EDN. */
-    private static boolean isJson(BufferedReader text) throws IOException {
-        text.mark(BUFFER_SIZE);
+    private static boolean isJson(BufferedInputStream bytes) throws IOException {
+        bytes.mark(MAX_LOOKAHEAD);
+        Reader text = Utf8.reader(bytes);
         int next = text.read();
         for (int count = 1; count < BUFFER_SIZE && isBeforeFirstKey(next); count++) {
             next = text.read();
         }
-        text.reset();
+        bytes.reset();
         return next == '"';
     }
 

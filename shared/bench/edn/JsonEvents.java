@@ -4,7 +4,8 @@ import bench.checker.PlainJson;
 import bench.history.BadHistory;
 import bench.history.Position;
 import java.io.IOException;
-import java.io.Reader;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -32,8 +33,8 @@ final class JsonEvents {
     private JsonEvents() {}
 
     /** Passes each event to {@code events} in the form that {@link EdnReader} would give it. */
-    static void read(Reader text, BiConsumer<Object, Position> events) throws IOException {
-        try (var parser = VALUES.createParser(text)) {
+    static void read(InputStream bytes, BiConsumer<Object, Position> events) throws IOException {
+        try (var parser = VALUES.createParser(bytes)) {
             try {
                 readAll(parser, events);
             } catch (JacksonIOException e) {
@@ -41,6 +42,9 @@ final class JsonEvents {
             } catch (UnexpectedEndOfInputException e) {
                 throw invalid(parser, "the file ends inside a value; is it truncated?");
             } catch (JacksonException e) {
+                if (e.getOriginalMessage().startsWith("Invalid UTF-8")) {
+                    throw new CharacterCodingException(); // Jackson has no type of exception for this.
+                }
                 throw invalid(parser, withoutInternals(e.getOriginalMessage()));
             }
         }

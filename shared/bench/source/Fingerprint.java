@@ -24,7 +24,7 @@ public final class Fingerprint {
     }
 
     private static void add(MessageDigest digest, NodeSource source) {
-        String text = source.text().replaceFirst("\\A\uFEFF", "").replaceAll("\r\n?", "\n");
+        String text = source.text().replaceAll("\r\n?", "\n");
         digest.update(text.stripTrailing().getBytes(StandardCharsets.UTF_8));
         digest.update((byte) 0);
     }

@@ -7,7 +7,6 @@ import java.lang.classfile.ClassFile;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
-import java.nio.charset.MalformedInputException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import sim.runtime.NodeCode;
 import sim.runtime.NodeEnded;
 import sim.runtime.NodeEnvironment;
 import sim.runtime.NodeOutput;
+import text.Utf8;
 
 /**
  * A node's source file, as JBang sees it: Java with directives in comments.
@@ -73,18 +73,14 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         if (Files.isDirectory(file)) throw new SourceProblem(file + " is a folder; name a .java file in it");
         if (!Files.exists(file)) throw new SourceProblem("there is no file " + file);
         try {
-            return new NodeSource(file, withoutByteOrderMark(Files.readString(file)));
-        } catch (MalformedInputException e) {
-            throw new SourceProblem(file + " is not valid UTF-8 text");
+            return new NodeSource(file, Utf8.read(file));
+        } catch (Utf8.OtherEncodingException e) {
+            throw new SourceProblem(e.getMessage());
         } catch (AccessDeniedException e) {
             throw new SourceProblem(file + " cannot be read: permission denied");
         } catch (IOException e) {
             throw new SourceProblem(file + " cannot be read: " + e.getMessage());
         }
-    }
-
-    private static String withoutByteOrderMark(String text) {
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
     /** Whether {@code //MAIN} names this class, with or without its package. True if there is no such line. */

@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
  * <p>A directive starts in the first column of any line, and ends at two slashes that have a blank on each side. Blanks,
  * commas and semicolons separate its words, and quotes keep a word together.
  *
- * <p>Unlike JBang, this class skips a byte order mark, allows an apostrophe inside a word, and expands no properties.
+ * <p>Unlike JBang, this class allows an apostrophe inside a word, and expands no properties.
  * The launcher has the same rules in {@code .jbang/sources.sh}.
  *
- * @param text the whole file
+ * @param text the whole file, without a byte order mark
  */
 public record ScriptHeader(String text) {
     private static final Pattern DIRECTIVE =
-            Pattern.compile("(?m)(?:^|\\A\uFEFF)//(?<name>[A-Z_]+)(?=[ \\t])(?<value>.*?)(?:[ \\t]//[ \\t].*)?$");
+            Pattern.compile("(?m)^//(?<name>[A-Z_]+)(?=[ \\t])(?<value>.*?)(?:[ \\t]//[ \\t].*)?$");
     private static final String QUOTED = "(?<quote>[\"'])(?<quoted>.*?)\\k<quote>";
     private static final Pattern WORD = Pattern.compile(QUOTED + "|[^\\s,;\"'][^\\s,;]*");
     private static final Pattern OPTION = Pattern.compile(QUOTED + "|\\S+");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import text.Utf8;
 
 /**
  * Decides which existing files an output option may replace: data files, plain text and earlier exports. Anything else
@@ -65,9 +66,7 @@ public final class Exports {
             return !PROJECT_FILE.matcher(path).matches();
         }
         try (InputStream in = Files.newInputStream(file)) {
-            String text = new String(in.readNBytes(MAX_BYTES_READ), UTF_8)
-                    .replace("\uFEFF", "")
-                    .replace("\r", "");
+            String text = Utf8.lenient(in.readNBytes(MAX_BYTES_READ)).replace("\r", "");
             return text.isBlank() || isExport(text, PAGE.matcher(path).matches());
         }
     }

@@ -9,6 +9,7 @@
 //RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED
 //RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
+//SOURCES ../../text/Utf8.java
 //MAIN tools.format.Format
 
 package tools.format;
@@ -19,7 +20,6 @@ import com.palantir.javaformat.java.JavaFormatterOptions;
 import com.palantir.javaformat.java.JavaFormatterOptions.Style;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +33,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import text.Utf8;
 
 /** Formats Java sources in Palantir's style: 120 columns, comments as they were written, imports sorted and none unused. */
 @Command(name = "format", description = "Formats Java source files.")
@@ -171,9 +172,9 @@ public final class Format implements Callable<Integer> {
 
     static String read(Path source) throws IOException, Unreadable {
         try {
-            return Files.readString(source);
-        } catch (CharacterCodingException e) {
-            throw new Unreadable(source + " is not valid UTF-8 text");
+            return Utf8.read(source);
+        } catch (Utf8.OtherEncodingException e) {
+            throw new Unreadable(e.getMessage());
         }
     }
 

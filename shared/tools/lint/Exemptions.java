@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import text.Utf8;
 
 /** The files that are older than the lint rules. They are listed explicitly, so that lint needs no git history. */
 final class Exemptions {
     private static final String LIST = "config/lint-exempt.txt";
-    private static final String BYTE_ORDER_MARK = "\ufeff";
 
     private final Path list;
 
@@ -28,10 +28,10 @@ final class Exemptions {
         if (!Files.isRegularFile(list)) {
             throw new LintException(list + " is missing. Run ./jbang lint in a complete copy of the repository.");
         }
-        var lines = Files.readAllLines(list);
+        var lines = Utf8.read(list).lines().toList();
         var lineNumbers = new HashMap<Path, Integer>();
         for (int index = 0; index < lines.size(); index++) {
-            var entry = lines.get(index).replace(BYTE_ORDER_MARK, "").strip();
+            var entry = lines.get(index).strip();
             if (!entry.isEmpty() && !entry.startsWith("#")) {
                 lineNumbers.put(root.resolve(entry), index + 1);
             }

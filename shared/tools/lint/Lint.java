@@ -32,6 +32,7 @@
 //SOURCES *.java
 //SOURCES ../../bench/source/ScriptHeader.java
 //SOURCES ../../bench/support/Folders.java
+//SOURCES ../../text/*.java
 //MAIN tools.lint.Lint
 
 package tools.lint;

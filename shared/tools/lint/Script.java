@@ -2,13 +2,13 @@ package tools.lint;
 
 import bench.source.ScriptHeader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import text.Utf8;
 
 /**
  * A file with the other files that JBang compiles it with. Scripts cannot be compiled all together, because many of
@@ -50,6 +50,6 @@ record Script(Set<Path> sources) {
 
     /** Tolerates bytes that are not UTF-8, so that the compiler can report them with their line. */
     private static ScriptHeader header(Path file) throws IOException {
-        return new ScriptHeader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        return new ScriptHeader(Utf8.lenient(Files.readAllBytes(file)));
     }
 }

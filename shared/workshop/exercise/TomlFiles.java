@@ -2,8 +2,8 @@ package workshop.exercise;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import text.Utf8;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.dataformat.toml.TomlMapper;
@@ -18,7 +18,7 @@ final class TomlFiles {
 
     static <T> T parse(Path file, Class<T> type) {
         try {
-            return TOML.readValue(Files.readString(file).replaceFirst("^\uFEFF", ""), type);
+            return TOML.readValue(Utf8.read(file), type);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         } catch (JacksonException e) {

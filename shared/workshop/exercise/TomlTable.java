@@ -4,7 +4,6 @@ import bench.report.Excerpt;
 import bench.support.Spelling;
 import bench.support.UserError;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import text.Utf8;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
@@ -44,9 +44,9 @@ record TomlTable(Path file, String source, JsonPointer path, JsonNode values) {
             if (Files.size(file) > MAX_KIB * 1024) {
                 throw error(file.toString(), "this is larger than " + MAX_KIB + " KiB. Check the path.");
             }
-            return Files.readString(file).replaceFirst("^\uFEFF", "").replaceAll("\r\n?", "\n");
-        } catch (CharacterCodingException e) {
-            throw error(file.toString(), "this is not UTF-8 text. Save it with the encoding UTF-8.");
+            return Utf8.read(file).replaceAll("\r\n?", "\n");
+        } catch (Utf8.OtherEncodingException e) {
+            throw error(file.toString(), Utf8.OTHER_ENCODING);
         } catch (IOException e) {
             throw error(file.toString(), "cannot be read: " + UserError.reason(e));
         }

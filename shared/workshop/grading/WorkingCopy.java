@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import text.Utf8;
 import workshop.ExerciseSource;
 import workshop.StarterVersions;
 import workshop.TextFiles;
@@ -306,7 +307,7 @@ final class WorkingCopy {
 
     private boolean isUnanswered(Exercise exercise) {
         try {
-            String text = TextFiles.normalized(Files.readString(folder.resolve(fileOf(exercise))));
+            String text = TextFiles.normalized(Utf8.read(folder.resolve(fileOf(exercise))));
             return StarterVersions.isUntouched(exercise, text);
         } catch (IOException e) {
             return !answers.containsKey(exercise.id());
@@ -318,7 +319,7 @@ final class WorkingCopy {
     }
 
     private static String text(Entry file) throws IOException {
-        return TextFiles.normalized(new String(read(file), UTF_8)).strip();
+        return TextFiles.normalized(Utf8.lenient(read(file))).strip();
     }
 
     private static byte[] read(Entry file) throws IOException {

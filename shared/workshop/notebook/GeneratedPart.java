@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import score.Markup;
+import text.Utf8;
 import workshop.MergeConflict;
 
 /**
@@ -68,7 +69,7 @@ record GeneratedPart(Path file, Markup markup) {
         }
         String page = Files.readString(file, ISO_8859_1);
         if (page.contains("\0")) {
-            throw UserError.ofInput(file + " is unchanged, because it is not UTF-8 text. Save it as UTF-8.");
+            throw UserError.ofInput(file + ": " + Utf8.OTHER_ENCODING);
         }
         Optional<String> conflict = MergeConflict.in(file);
         if (conflict.isPresent()) {

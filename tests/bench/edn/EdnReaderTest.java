@@ -59,7 +59,7 @@ class EdnReaderTest {
     @Test
     void valuesOneAfterTheOtherOrInAVector() {
         assertEquals(List.of(1L, List.of(2L), 3L), Edn.readAll("1 [2]\n3"));
-        assertEquals(List.of(1L, List.of(2L), 3L), Edn.readAll("\uFEFF[1 [2]\n3]\n"));
+        assertEquals(List.of(1L, List.of(2L), 3L), Edn.readAll("[1 [2]\n3]\n"));
         assertEquals(List.of(), Edn.readAll(""));
         assertEquals(List.of(), Edn.readAll(" [ ] "));
     }

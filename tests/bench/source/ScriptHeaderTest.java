@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import testing.CommandResult;
+import text.Utf8;
 
 /** The judge and the launcher find the same sources in a header. */
 class ScriptHeaderTest {
@@ -48,9 +49,11 @@ class ScriptHeaderTest {
     @DisabledOnOs(OS.WINDOWS)
     void theLauncherAgrees(String header) throws IOException {
         String script = ". .jbang/sources.sh; read_script \"$0\"; checksum_sources | sed -e 1d -e 's|.*/||'";
-        CommandResult found =
-                CommandResult.of(List.of("sh", "-c", script, write(header).toString()));
-        assertEquals(new ScriptHeader(header).sources(), found.output().lines().toList());
+        Path file = write(header);
+        CommandResult found = CommandResult.of(List.of("sh", "-c", script, file.toString()));
+        assertEquals(
+                new ScriptHeader(Utf8.read(file)).sources(),
+                found.output().lines().toList());
     }
 
     private Path write(String header) throws IOException {
