@@ -8,6 +8,7 @@
 //SOURCES ../../shared/bench/support/Grid.java
 //SOURCES ../../shared/bench/support/TextTable.java
 //SOURCES ../../shared/bench/support/WordWrap.java
+//SOURCES ../../shared/text/*.java
 //SOURCES ../../shared/tools/measure/kit/*.java
 //MAIN browser.BenchPlay
 

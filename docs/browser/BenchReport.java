@@ -129,7 +129,8 @@ public final class BenchReport implements Callable<Integer> {
         Grid table = print(title);
         if (adoc != null) {
             String heading = "// ./jbang bench-report --adoc %s\n.%s\n[%%autowidth,options=\"header\"]\n";
-            Files.writeString(adoc, heading.formatted(adoc, title) + table.asciiDocCells());
+            Files.writeString(
+                    adoc, heading.formatted(adoc, title) + table.inAsciiDoc().asciiDoc());
         }
         return 0;
     }

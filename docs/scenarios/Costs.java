@@ -27,6 +27,7 @@ import score.Experiments;
 import sim.Cluster;
 import sim.PendingReply;
 import sim.Simulator;
+import text.MarkupTable;
 
 /** Measures a chapter's other tables: a trade-off that the official run does not show, or a worked example. */
 public final class Costs {
@@ -53,7 +54,7 @@ public final class Costs {
     }
 
     private static void writeTable(String stage, String[] arguments) throws IOException, SourceProblem {
-        List<String> rows = switch (stage) {
+        List<List<String>> rows = switch (stage) {
             case "5c published" -> PublishedLog.besideOurs();
             case "5c-watermark" -> LogCosts.underPartitions();
             case "8b" -> RaftCosts.deafLeader();
@@ -73,8 +74,9 @@ public final class Costs {
         }
         String name = arguments.length == 1 ? stage + "-costs" : String.join("-", arguments);
         Path file = Repository.root().resolve("docs/measured/stages/" + name + ".adoc");
-        Files.writeString(file, "|===\n" + String.join("\n", rows) + "\n|===\n");
-        rows.forEach(System.out::println);
+        String table = new MarkupTable(rows.getFirst(), rows.subList(1, rows.size())).asciiDoc();
+        Files.writeString(file, table);
+        System.out.print(table);
     }
 
     /** @param name a file in {@code challenges}, without its extension */

@@ -21,9 +21,9 @@ final class LogCosts {
 
     private LogCosts() {}
 
-    static List<String> underPartitions() throws SourceProblem {
+    static List<List<String>> underPartitions() throws SourceProblem {
         return List.of(
-                "|design, under partitions |succeeded (%) |operations |max lag (ms)",
+                List.of("design, under partitions", "succeeded (%)", "operations", "max lag (ms)"),
                 row("Watermark", "variants/5c-watermark"),
                 row("Journal", "variants/5c-journal"),
                 row("Majority", "variants/5c-majority"),
@@ -31,10 +31,9 @@ final class LogCosts {
                 row("Cached log", "5c"));
     }
 
-    private static String row(String design, String name) throws SourceProblem {
+    private static List<String> row(String design, String name) throws SourceProblem {
         Map<Figure, Double> figures = measure(Costs.file(name));
-        return "|%s |%s |%s |%s"
-                .formatted(design, Figure.OK.cell(figures), Figure.OPS.cell(figures), Figure.LAG.cell(figures));
+        return List.of(design, Figure.OK.cell(figures), Figure.OPS.cell(figures), Figure.LAG.cell(figures));
     }
 
     private static Map<Figure, Double> measure(Path file) throws SourceProblem {

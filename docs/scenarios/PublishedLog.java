@@ -12,7 +12,6 @@ import score.Samples;
 /** Sets what the published cache of stage 5c saves beside what ours does. */
 final class PublishedLog {
     private static final VariedRun OFFICIAL_RUN = new VariedRun("5c", "--time-limit 20", 10);
-    private static final String ROW = "|%-29s |%-18s |%-21s |%-13s |%s";
 
     /** From the write-up that {@link Published} cites. */
     private static final double AVAILABILITY_BEFORE = 0.999_493_9;
@@ -25,11 +24,11 @@ final class PublishedLog {
 
     private PublishedLog() {}
 
-    static List<String> besideOurs() throws SourceProblem {
+    static List<List<String>> besideOurs() throws SourceProblem {
         var theirs = new Change(published("5b", AVAILABILITY_BEFORE), published("5c", AVAILABILITY_AFTER));
         var ours = new Change(measured("variants/5c-read-counter"), measured("5c"));
         return List.of(
-                ROW.formatted("figure", "published, before", "published, after", "our baseline", "our solution"),
+                List.of("figure", "published, before", "published, after", "our baseline", "our solution"),
                 row("messages per operation", Column::allMessages, "%.2f", "%.0f", theirs, ours),
                 row("server messages per operation", Column::serverMessages, "%.2f", "%.0f", theirs, ours),
                 row("availability", Column::availability, "%.7f", "%.3f", theirs, ours));
@@ -46,7 +45,7 @@ final class PublishedLog {
         return new Column(figures.get(Figure.ALL), figures.get(Figure.SERVERS), figures.get(Figure.OK) / 100);
     }
 
-    private static String row(
+    private static List<String> row(
             String label,
             ToDoubleFunction<Column> figure,
             String digits,
@@ -54,7 +53,7 @@ final class PublishedLog {
             Change theirs,
             Change ours) {
         String withPercent = digits + " (" + percentDigits.replace("%", "%+") + " %%)";
-        return ROW.formatted(
+        return List.of(
                 label,
                 String.format(Locale.ROOT, digits, figure.applyAsDouble(theirs.before)),
                 after(theirs, figure, withPercent),

@@ -62,9 +62,9 @@ final class RaftCosts {
         return new NodeSource(solution.file(), solution.text().replace(old, replacement)).load();
     }
 
-    static List<String> deafLeader() throws SourceProblem {
+    static List<List<String>> deafLeader() throws SourceProblem {
         return List.of(
-                "|the leader |longest wait for a write (ms)",
+                List.of("the leader", "longest wait for a write (ms)"),
                 row("Never steps down", edited("8b", "resign();", ""), RaftCosts::gapWhileTheLeaderIsDeaf),
                 row("Steps down", Costs.load("8b"), RaftCosts::gapWhileTheLeaderIsDeaf));
     }
@@ -78,18 +78,19 @@ final class RaftCosts {
         return Costs.longestGapMillis(cluster, WRITES_PER_CUT, members::write, () -> {});
     }
 
-    static List<String> snapshots() throws SourceProblem {
-        var rows = new ArrayList<>(List.of("|a snapshot every |largest file (kB) |bytes written per write"));
+    static List<List<String>> snapshots() throws SourceProblem {
+        var rows =
+                new ArrayList<>(List.of(List.of("a snapshot every", "largest file (kB)", "bytes written per write")));
         for (int interval : List.of(2, 10, 50, 250)) {
             Nodes nodes = edited("8d", "SNAPSHOT_INTERVAL = 50;", "SNAPSHOT_INTERVAL = " + interval + ";");
-            rows.add("|" + interval + " entries" + Costs.inCluster(nodes, NODES, 1, RaftCosts::diskUse));
+            rows.add(Costs.inCluster(nodes, NODES, 1, cluster -> diskUse(interval + " entries", cluster)));
         }
-        rows.add("|never" + Costs.inCluster(Costs.load("8c"), NODES, 1, RaftCosts::diskUse));
+        rows.add(Costs.inCluster(Costs.load("8c"), NODES, 1, cluster -> diskUse("never", cluster)));
         return rows;
     }
 
     /** Looks at the leader's file after each step. A file that does not begin with its old contents was rewritten. */
-    private static String diskUse(Cluster<Node> cluster) {
+    private static List<String> diskUse(String label, Cluster<Node> cluster) {
         String leader = Members.of(cluster).leader();
         String before = "";
         long largest = 0;
@@ -105,13 +106,13 @@ final class RaftCosts {
             }
             reply.await();
         }
-        return " |" + Math.round(largest / 1000.0) + " |" + written / WRITES;
+        return List.of(label, String.valueOf(Math.round(largest / 1000.0)), String.valueOf(written / WRITES));
     }
 
-    static List<String> membershipChanges() throws SourceProblem {
+    static List<List<String>> membershipChanges() throws SourceProblem {
         Nodes nodes = Costs.load("8e");
         return List.of(
-                "|event |longest wait for a write (ms)",
+                List.of("event", "longest wait for a write (ms)"),
                 row("No change", nodes, members -> longestGapMillis(members, () -> {})),
                 row("A node is added", nodes, members -> gapDuring(members, members.add())),
                 row("A follower is removed", nodes, members -> gapDuring(members, members.remove(members.follower))),
@@ -126,8 +127,8 @@ final class RaftCosts {
                         members -> gapAfter(members, members.remove(members.follower))));
     }
 
-    private static String row(String event, Nodes nodes, Function<Members, Long> gap) {
-        return "|" + event + " |" + Costs.medianAndRange(nodes, NODES, cluster -> gap.apply(Members.of(cluster)));
+    private static List<String> row(String event, Nodes nodes, Function<Members, Long> gap) {
+        return List.of(event, Costs.medianAndRange(nodes, NODES, cluster -> gap.apply(Members.of(cluster))));
     }
 
     private static long gapDuring(Members members, PendingReply<?> change) {

@@ -8,10 +8,10 @@ import static scenarios.Costs.load;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import node.Node;
@@ -32,24 +32,31 @@ final class ShardingCosts {
 
     private ShardingCosts() {}
 
-    static List<String> groups() throws SourceProblem {
+    static List<List<String>> groups() throws SourceProblem {
         return List.of(
-                "|design |server messages per put |1 down |2 down |3 down |4 down |5 down |6 down",
+                List.of(
+                        "design",
+                        "server messages per put",
+                        "1 down",
+                        "2 down",
+                        "3 down",
+                        "4 down",
+                        "5 down",
+                        "6 down"),
                 groupsRow("One group of nine", load("variants/9a-one-group")),
                 groupsRow("Three groups of three", load("9a")));
     }
 
-    private static String groupsRow(String design, Nodes nodes) {
+    private static List<String> groupsRow(String design, Nodes nodes) {
         SteadyLoad load = inCluster(
                 nodes,
                 NODES,
                 1,
                 cluster -> SteadyLoad.run(
                         cluster, "n0", REQUESTS, ofMillis(20), i -> new Shards.Put(Integer.toString(i), "x")));
-        String availability = IntStream.rangeClosed(1, 6)
-                .mapToObj(down -> " |" + percentServed(nodes, down) + "%")
-                .collect(Collectors.joining());
-        return "|" + design + " |" + perRequest(load.serverMessages()) + availability;
+        var row = new ArrayList<>(List.of(design, perRequest(load.serverMessages())));
+        IntStream.rangeClosed(1, 6).forEach(down -> row.add(percentServed(nodes, down) + "%"));
+        return row;
     }
 
     /** Tries every set of this many nodes. The bits of a number say which nodes are in a set. */
@@ -71,21 +78,21 @@ final class ShardingCosts {
         return 100.0 * puts.stream().filter(Shards::succeeds).count() / puts.size();
     }
 
-    static List<String> moves() throws SourceProblem {
+    static List<List<String>> moves() throws SourceProblem {
         Nodes nodes = load("9b");
         return List.of(
-                "|event |a key of shard 0 (ms) |another key of the source group (ms)",
+                List.of("event", "a key of shard 0 (ms)", "another key of the source group (ms)"),
                 moveRow("No move", nodes, Move.NONE),
                 moveRow("Shard 0 moves", nodes, Move.UNDISTURBED),
                 moveRow("Shard 0 moves, and the mover crashes after the freeze", nodes, Move.MOVER_CRASHES));
     }
 
-    private static String moveRow(String event, Nodes nodes, Move move) {
-        var row = new StringBuilder("|" + event);
+    private static List<String> moveRow(String event, Nodes nodes, Move move) {
+        var row = new ArrayList<>(List.of(event));
         for (String key : List.of("0", "3")) {
-            row.append(" |" + Costs.medianAndRange(nodes, NODES, cluster -> longestGapMillis(cluster, key, move)));
+            row.add(Costs.medianAndRange(nodes, NODES, cluster -> longestGapMillis(cluster, key, move)));
         }
-        return row.toString();
+        return row;
     }
 
     private static long longestGapMillis(Cluster<Node> cluster, String key, Move move) {
@@ -104,10 +111,10 @@ final class ShardingCosts {
         });
     }
 
-    static List<String> transactions() throws SourceProblem {
+    static List<List<String>> transactions() throws SourceProblem {
         Nodes sharded = load("9c");
         return List.of(
-                "|design |median latency (ms) |server messages per txn |commits under load",
+                List.of("design", "median latency (ms)", "server messages per txn", "commits under load"),
                 transactionRow("6c, three nodes", load("6c"), 3, "w", List.of(0, 1, 2)),
                 transactionRow(
                         "`8b-transactions`, three nodes", load("variants/8b-transactions"), 3, "w", List.of(0, 1, 2)),
@@ -122,7 +129,7 @@ final class ShardingCosts {
                         List.of(0, 1, 2)));
     }
 
-    private static String transactionRow(String design, Nodes nodes, int size, String kind, List<Integer> keys) {
+    private static List<String> transactionRow(String design, Nodes nodes, int size, String kind, List<Integer> keys) {
         IntFunction<Shards.Txn> txn = value -> new Shards.Txn(keys.stream()
                 .map(key -> new Shards.Step(kind, key, IntNode.valueOf(value)))
                 .toList());
@@ -139,8 +146,11 @@ final class ShardingCosts {
 
             SteadyLoad alone = SteadyLoad.run(cluster, server, REQUESTS, interval, txn);
             SteadyLoad contended = SteadyLoad.run(cluster, server, REQUESTS, ofMillis(20), txn);
-            return "|" + design + " |" + alone.medianMillis() + " |" + perRequest(alone.serverMessages() - idleMessages)
-                    + " |" + contended.percentSucceeded() + "%";
+            return List.of(
+                    design,
+                    String.valueOf(alone.medianMillis()),
+                    perRequest(alone.serverMessages() - idleMessages),
+                    contended.percentSucceeded() + "%");
         });
     }
 

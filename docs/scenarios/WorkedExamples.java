@@ -21,17 +21,17 @@ final class WorkedExamples {
     private final Cluster<Node> cluster;
     private final Supplier<List<String>> cells;
     private final Duration start;
-    private final List<String> rows = new ArrayList<>();
+    private final List<List<String>> rows = new ArrayList<>();
 
-    private WorkedExamples(Cluster<Node> cluster, String headings, Supplier<List<String>> cells) {
+    private WorkedExamples(Cluster<Node> cluster, List<String> header, Supplier<List<String>> cells) {
         this.cluster = cluster;
         this.cells = cells;
         this.start = cluster.elapsed();
-        rows.add("|step |ms |" + headings);
+        rows.add(header);
     }
 
     /** Stage 8b: a new leader needs a follower that is behind. */
-    static List<String> write() throws SourceProblem {
+    static List<List<String>> write() throws SourceProblem {
         try (var simulator = new Simulator(1)) {
             Cluster<Node> cluster = simulator.latency(ofMillis(5)).cluster(3, Costs.load("8b"));
             elect(cluster, "n0");
@@ -47,7 +47,7 @@ final class WorkedExamples {
             Object progress = map(leader, "followers").get("n2");
             var table = new WorkedExamples(
                     cluster,
-                    "n1's log |n2's log |next index |match index |commit index",
+                    List.of("step", "ms", "n1's log", "n2's log", "next index", "match index", "commit index"),
                     () -> List.of(
                             String.join(" ", terms(leader)),
                             String.join(" ", terms(follower)),
@@ -77,7 +77,7 @@ final class WorkedExamples {
     }
 
     /** Stage 9c: a transaction on two shards. */
-    static List<String> transaction() throws SourceProblem {
+    static List<List<String>> transaction() throws SourceProblem {
         return Costs.inCluster(Costs.load("9c"), 9, 1, cluster -> {
             var shards = new Shards(cluster);
             shards.findLeadersFrom("n6");
@@ -88,7 +88,7 @@ final class WorkedExamples {
             Object other = map(cluster.node(shards.leaderOf(1)), "shards").get(1);
             var table = new WorkedExamples(
                     cluster,
-                    "key 0 |decision in shard 0 |key 1 |decision in shard 1",
+                    List.of("step", "ms", "key 0", "decision in shard 0", "key 1", "decision in shard 1"),
                     () -> List.of(key(primary), decision(primary), key(other), decision(other)));
             PendingReply<?> reply = cluster.client("n6")
                     .send(new Shards.Txn(List.of(Shards.Step.append(0, 7), Shards.Step.append(1, 7))));
@@ -126,7 +126,9 @@ final class WorkedExamples {
 
     private void addRow(String step) {
         long millis = cluster.elapsed().minus(start).toMillis();
-        rows.add("|" + rows.size() + ". " + step + " |" + millis + " |" + String.join(" |", cells.get()));
+        var row = new ArrayList<>(List.of(rows.size() + ". " + step, String.valueOf(millis)));
+        row.addAll(cells.get());
+        rows.add(row);
     }
 
     private static Map<?, ?> map(Object owner, String name) {

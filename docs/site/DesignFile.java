@@ -52,9 +52,9 @@ public record DesignFile(Path root, Path path) {
         return Utf8.read(root.resolve(path));
     }
 
-    /** Returns its {@code // idea:} line, for a cell of a table. */
+    /** Returns its {@code // idea:} line. */
     String idea() throws IOException {
-        return find("(?m)^// idea: (.+)$").orElse(name()).replace("|", "\\|");
+        return find("(?m)^// idea: (.+)$").orElse(name());
     }
 
     /** Returns the files that it names in {@code //SOURCES}, and those that they name, apart from the kernel. */

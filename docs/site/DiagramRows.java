@@ -1,6 +1,5 @@
 package site;
 
-import bench.explain.graph.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import site.RecordedRun.Message;
+import text.Durations;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -129,7 +129,7 @@ final class DiagramRows {
                         Optional.empty()),
                 new Row(
                         reply.departure() + SAME_MILLIS,
-                        Phrases.time(Math.round(reply.departure() * 1e6)),
+                        Durations.rounded(Math.round(reply.departure() * 1e6)),
                         reply.from(),
                         later,
                         reply.content(),

@@ -10,6 +10,7 @@ import org.jsoup.nodes.Element;
 import score.Bar;
 import score.BarTable;
 import score.Branch;
+import text.MarkupTable;
 
 /**
  * Writes a {@link FigureTable} as AsciiDoc. On the site its cells hold bars, which fold on a phone as a picture cannot.
@@ -55,18 +56,20 @@ final class FigureTableText {
     }
 
     private String cells() {
-        var text = new StringBuilder(isForPress ? "[.bars," : "[")
-                .append("caption=\"\",cols=\"8%s\",options=\"header\"]\n|===\n|design"
-                        .formatted(",3".repeat(bars.columns().size())));
-        bars.columns().forEach(column -> text.append(" |").append(heading(column)));
+        var header = new ArrayList<>(List.of("design"));
+        bars.columns().forEach(column -> header.add(heading(column)));
+        var rows = new ArrayList<List<String>>();
         for (int row = 0; row < bars.lines().size(); row++) {
-            text.append("\n|").append(isForPress ? drawnLabel(row) : plainLabel(row));
+            var cells = new ArrayList<>(List.of(isForPress ? drawnLabel(row) : plainLabel(row)));
             for (int column = 0; column < bars.columns().size(); column++) {
-                text.append(" |").append(isForPress ? drawnCell(row, column) : plainCell(row, column));
+                cells.add(isForPress ? drawnCell(row, column) : plainCell(row, column));
             }
+            rows.add(cells);
         }
-        text.append("\n|===\n");
-        return isForPress ? text.toString() : Columns.aligned(text.toString());
+        String attributes =
+                "caption=\"\",cols=\"8%s\"".formatted(",3".repeat(bars.columns().size()));
+        var markup = new MarkupTable(header, rows);
+        return isForPress ? markup.asciiDoc(".bars," + attributes) : Columns.aligned(markup.asciiDoc(attributes));
     }
 
     private String heading(BarTable.Column column) {

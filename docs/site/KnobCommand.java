@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import score.TunedNode;
+import text.MarkupTable;
 
 /** {@code book --knob}: repeats one run of a chapter's {@link Knob}, or makes all of them and writes their table. */
 public final class KnobCommand {
@@ -16,15 +17,9 @@ public final class KnobCommand {
     private static final int MAX_MILLIS = 60_000;
 
     /** {@code knob.js} starts at the solution's value, which is in bold, and fills in the caption's command. */
-    private static final String TABLE = """
+    private static final String CAPTION = """
         // written by ./jbang book --knob %1$s, with %2$s
         .In a clone of the repository, repeat a row or try another value: `./jbang book --knob %1$s DESIGN MS`
-        [.knob-runs,caption="",cols="<,%3$d*>,<",options="header"]
-        |===
-        |design |%4$s (ms) |%5$s |verdict
-
-        %6$s
-        |===
         """;
 
     private final Path root;
@@ -94,7 +89,7 @@ public final class KnobCommand {
                 .intValue();
         KnobRun solutionRun = KnobRun.measure(root, checks, knob, solution, solutionMillis);
         List<String> headings = List.copyOf(solutionRun.figures().keySet());
-        var rows = new ArrayList<String>();
+        var rows = new ArrayList<List<String>>();
         for (Knob.Design design : knob.designs()) {
             for (int millis : knob.values()) {
                 boolean isSolution = design.equals(solution) && millis == solutionMillis;
@@ -104,16 +99,15 @@ public final class KnobCommand {
                 cells.add(isSolution ? "*" + millis + "*" : String.valueOf(millis));
                 headings.forEach(heading -> cells.add(run.figures().getOrDefault(heading, "")));
                 cells.add(run.passes() ? run.verdict() : "_" + run.verdict() + "_");
-                rows.add("|" + String.join(" |", cells));
+                rows.add(cells);
             }
         }
-        String table = TABLE.formatted(
-                knob.stage(),
-                String.join(" ", knob.options()),
-                1 + headings.size(),
-                knob.label(),
-                String.join(" |", headings),
-                String.join("\n", rows));
+        var header = new ArrayList<>(List.of("design", knob.label() + " (ms)"));
+        header.addAll(headings);
+        header.add("verdict");
+        String attributes = ".knob-runs,caption=\"\",cols=\"<,%d*>,<\"".formatted(1 + headings.size());
+        String table = CAPTION.formatted(knob.stage(), String.join(" ", knob.options()))
+                + new MarkupTable(header, rows).asciiDoc(attributes);
         Files.writeString(root.resolve(knob.table()), table);
         Result result = knob.result();
         Result.moveIntoPages(root, List.of(result));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import text.MarkupTable;
 
 /** The links that lead a reader of the repository through the course. On the site, {@link Template} does that. */
 record Navigation(Path root) {
@@ -15,18 +16,12 @@ record Navigation(Path root) {
 
     /** Returns the table of all stages, with the concept pages between them. */
     String index() throws IOException {
-        var table = new StringBuilder("""
-            [%autowidth,options="header"]
-            |===
-            |Stage |Chapter |Idea |Headline figure |Solution |Exercise
-
-            """);
+        var rows = new ArrayList<List<String>>();
         for (Course.Entry lesson : lessons()) {
-            table.append('|')
-                    .append(String.join(" |", cells(lesson)).stripTrailing())
-                    .append('\n');
+            rows.add(cells(lesson));
         }
-        return table + "|===\n";
+        List<String> header = List.of("Stage", "Chapter", "Idea", "Headline figure", "Solution", "Exercise");
+        return new MarkupTable(header, rows).asciiDoc("%autowidth");
     }
 
     private List<String> cells(Course.Entry lesson) throws IOException {

@@ -1,8 +1,8 @@
 package site;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import text.MarkupTable;
 
 /** What happened in runs that were made for it, as a picture and as a table. */
 public interface RunPicture {
@@ -12,11 +12,8 @@ public interface RunPicture {
     String table();
 
     static String table(List<String> heads, Stream<? extends List<?>> rows) {
-        return "[cols=\"" + heads.size() + "*>\",options=\"header\"]\n|===\n" + row(heads) + "\n\n"
-                + rows.map(RunPicture::row).collect(Collectors.joining("\n")) + "\n|===\n";
-    }
-
-    private static String row(List<?> cells) {
-        return cells.stream().map(cell -> "|" + cell).collect(Collectors.joining(" "));
+        List<List<String>> cells =
+                rows.map(row -> row.stream().map(String::valueOf).toList()).toList();
+        return new MarkupTable(heads, cells).asciiDoc("cols=\"" + heads.size() + "*>\"");
     }
 }

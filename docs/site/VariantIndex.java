@@ -2,8 +2,10 @@ package site;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import text.MarkupTable;
 
 /** The tables of {@code challenges/variants/README.adoc}: every design of every stage. */
 record VariantIndex(Path root) {
@@ -22,25 +24,19 @@ record VariantIndex(Path root) {
         String text = pagesOf(stage);
         StageScores measured = StageScores.of(root, stage);
         FigureColumn headline = FigureColumn.of(measured, text).getFirst();
-        var section = new StringBuilder("""
-
-            == xref:../%s.adoc[Stage %s, %s]
-
-            [%%autowidth,options="header"]
-            |===
-            |design |idea |baseline |verdict |%s
-            """.formatted(stage, stage, Course.fullTitle(chapter), headline.heading()));
+        var rows = new ArrayList<List<String>>();
         for (Score score : measured.scores()) {
             DesignFile file = DesignFile.of(root, stage, score.name());
-            List<String> cells = List.of(
+            rows.add(List.of(
                     link(file),
                     score.isAnswer() ? "*The chapter's solution*" : file.idea(),
                     baseline(stage, score.name(), text).map(VariantIndex::link).orElse(""),
                     score.emphasisedVerdict(),
-                    headline.cell(score));
-            section.append('|').append(String.join(" |", cells)).append('\n');
+                    headline.cell(score)));
         }
-        return section + "|===\n";
+        List<String> header = List.of("design", "idea", "baseline", "verdict", headline.heading());
+        return "\n== xref:../%s.adoc[Stage %s, %s]\n\n".formatted(stage, stage, Course.fullTitle(chapter))
+                + new MarkupTable(header, rows).asciiDoc("%autowidth");
     }
 
     /** Returns the text of a stage's chapter, followed by that of any page that continues it. */

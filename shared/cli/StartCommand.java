@@ -14,6 +14,7 @@ import junit.library.SimulatorLibrary;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import text.Plural;
 import workshop.Recovery;
 import workshop.Setup;
 import workshop.Workspace;
@@ -55,8 +56,7 @@ final class StartCommand extends Verb {
         writeSimulator(workspace.folder().resolve(WorkspacePom.SIMULATOR_JAR));
         if (result.isNew()) {
             int count = workspace.catalog().exercises().size();
-            print("Created your workspace in " + workspace.name() + ", with " + count
-                    + (count == 1 ? " exercise." : " exercises."));
+            print("Created your workspace in " + workspace.name() + ", with " + Plural.count(count, "exercise") + ".");
         } else {
             printChanges(result);
         }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import text.Plural;
 
 /** Describes several nodes for one stage. Each is compared with the nearest earlier one that passes. */
 public record Comparison(List<Row> versions, Markup markup) {
@@ -51,7 +52,7 @@ public record Comparison(List<Row> versions, Markup markup) {
         }
         if (!deltas.unknown().isEmpty()) {
             int seeds = Math.min(before.samples().seeds(), after.samples().seeds());
-            items.add("Cannot tell from " + seedCount(seeds) + ": " + String.join(", ", deltas.unknown()));
+            items.add("Cannot tell from " + Plural.count(seeds, "seed") + ": " + String.join(", ", deltas.unknown()));
         }
         deltas.unknownFaults().forEach(phrase -> items.add("Cannot tell: " + phrase));
         return items;
@@ -136,9 +137,5 @@ public record Comparison(List<Row> versions, Markup markup) {
             + " run, and counts only if it had an effect. Added faults do not change the verdict. To try one, give"
             + " check an option such as --faults crash. That may pass, because score also tries a crash at the worst"
             + " moment: just after a node acknowledges a write.";
-    }
-
-    static String seedCount(int seeds) {
-        return seeds == 1 ? "1 seed" : seeds + " seeds";
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import text.Plural;
 
 /** Describes a sweep: its figures at each value and, for a constant, which value to choose. */
 public record SweepTable(Sweeps.OfAnswer sweep, Markup markup) {
@@ -116,7 +117,7 @@ public record SweepTable(Sweeps.OfAnswer sweep, Markup markup) {
 
     /** Says how the figures were measured. */
     public static String method(int seeds) {
-        return "Each value was tried in a copy of the node, with " + Comparison.seedCount(seeds)
+        return "Each value was tried in a copy of the node, with " + Plural.count(seeds, "seed")
                 + " of each official run. Figures are from the first run.";
     }
 }

@@ -34,6 +34,7 @@ import sim.fault.NodeSelector;
 import sim.fault.RandomFaults;
 import sim.nemesis.Nemesis;
 import sim.runtime.Randomness;
+import text.Durations;
 
 /**
  * Simulated nodes that a test drives. Time stands still except during {@link #step}, {@link #runFor}, {@link
@@ -246,7 +247,7 @@ public final class Cluster<N extends Node> {
     public void runUntil(BooleanSupplier condition, Duration limit) {
         long deadlineNanos = deadlineAfter(limit);
         if (!evaluate(() -> stepper.await(condition, deadlineNanos))) {
-            throw monitor.failure("the condition did not hold within " + EventText.time(limit.toNanos()), null);
+            throw monitor.failure("the condition did not hold within " + Durations.seconds(limit.toNanos()), null);
         }
     }
 

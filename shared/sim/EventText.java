@@ -75,8 +75,4 @@ final class EventText {
                 + (threw.message().isEmpty() ? "" : ": " + threw.message())
                 + (threw.frames().isEmpty() ? "" : ", at " + threw.frames().getFirst());
     }
-
-    static String time(long nanos) {
-        return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
-    }
 }

@@ -9,6 +9,7 @@ import sim.event.Event;
 import sim.event.Trace;
 import sim.runtime.NodeCode;
 import sim.runtime.NodeEnded;
+import text.Durations;
 
 /** Checks a cluster after every step, ends its run at the first failure, and describes that failure. */
 final class Monitor {
@@ -86,7 +87,7 @@ final class Monitor {
 
     SimulationFailure failure(String summary, Throwable cause) {
         String context = "Seed " + engine.randomness().seed() + ", after "
-                + EventText.time(engine.loop().nanoTime()) + ". The last events:\n"
+                + Durations.seconds(engine.loop().nanoTime()) + ". The last events:\n"
                 + EventText.last(trace.events());
         return new SimulationFailure(summary, context, cause);
     }

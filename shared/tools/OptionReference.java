@@ -11,6 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import text.MarkupTable;
 
 /** Renders the help of the users' verbs as AsciiDoc, so that the manual and {@code --help} have one source. */
 final class OptionReference {
@@ -19,15 +20,6 @@ final class OptionReference {
         == Options
 
         %s\
-        """;
-
-    private static final String TABLE = """
-
-        [cols="<2,<4",options="header"]
-        |===
-        |Argument |Meaning
-
-        %s|===
         """;
 
     private record Row(String name, String syntax, String meaning) {
@@ -40,8 +32,8 @@ final class OptionReference {
             return new Row(argument.paramLabel(), positional(argument), meaning);
         }
 
-        String asciidoc() {
-            return "|%s |%s\n".formatted(code(syntax).replace("|", "\\|"), meaning.replace("|", "\\|"));
+        List<String> cells() {
+            return List.of(code(syntax), meaning);
         }
     }
 
@@ -62,7 +54,7 @@ final class OptionReference {
 
     /** @param firstVerbs the rows of earlier sections, which this one names without repeating them */
     private static String section(CommandSpec verb, Map<Row, String> firstVerbs) {
-        var ownRows = new StringBuilder();
+        var ownRows = new ArrayList<List<String>>();
         var sharedNames = new LinkedHashMap<String, List<String>>();
         for (Row row : rows(verb)) {
             if (firstVerbs.containsKey(row)) {
@@ -70,13 +62,14 @@ final class OptionReference {
                         .computeIfAbsent(firstVerbs.get(row), _ -> new ArrayList<>())
                         .add(code(row.name()));
             } else {
-                ownRows.append(row.asciidoc());
+                ownRows.add(row.cells());
             }
         }
         var section = new StringBuilder("[[%s]]\n=== `%s`\n\n".formatted(verb.name(), verb.name()));
         section.append(text(verb.usageMessage().description())).append('\n');
         if (!ownRows.isEmpty()) {
-            section.append(TABLE.formatted(ownRows));
+            var table = new MarkupTable(List.of("Argument", "Meaning"), ownRows);
+            section.append('\n').append(table.asciiDoc("cols=\"<2,<4\""));
         }
         sharedNames.forEach(
                 (other, names) -> section.append("\nAs for <<%s>>: %s.\n".formatted(other, String.join(", ", names))));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import text.Plural;
 import workshop.WorkspaceReport.Row;
 
 /** Prints progress for a terminal. Every cell is escaped, because folder names and reasons come from learners. */
@@ -101,7 +102,7 @@ public final class ProgressTable {
         }
         row.anomaly().ifPresent(anomaly -> notes.add("last anomaly: " + anomaly));
         if (row.hintsShown() > 0) {
-            notes.add(row.hintsShown() + (row.hintsShown() == 1 ? " hint" : " hints"));
+            notes.add(Plural.count(row.hintsShown(), "hint"));
         }
         if (row.solutionSeen()) {
             notes.add("solution seen");

@@ -21,6 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import text.Plural;
 
 /** Lays an explanation out for a terminal. Only the replay command may be wider than {@link #COLUMNS}. */
 public final class ExplanationText {
@@ -232,7 +233,7 @@ public final class ExplanationText {
         int total = operations.stream()
                 .mapToInt(count -> Integer.parseInt(count.split(" ")[0]))
                 .sum();
-        return Phrases.count(total, "operation");
+        return Plural.count(total, "operation");
     }
 
     /** Returns which run is explained, such as {@code shrunk to 2 nodes, 1 broadcast}. */
@@ -254,7 +255,7 @@ public final class ExplanationText {
     }
 
     private static String summary(Shrunk shrunk, List<String> operations) {
-        var parts = new ArrayList<>(List.of(Phrases.count(shrunk.nodes(), "node")));
+        var parts = new ArrayList<>(List.of(Plural.count(shrunk.nodes(), "node")));
         parts.addAll(operations);
         parts.addAll(shrunk.faults());
         return (shrunk.inPart() ? "partly shrunk to " : "shrunk to ") + String.join(", ", parts);

@@ -3,7 +3,6 @@ package bench.explain;
 import bench.explain.experiment.Replays;
 import bench.explain.finding.DecidingSteps;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
 import bench.run.Failure;
@@ -25,6 +24,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sim.event.Place;
+import text.Durations;
 
 /**
  * The fields that the deciding steps read, each with its value at the last read, and its last change before that.
@@ -150,7 +150,7 @@ record FieldTable(String occasion, List<Row> rows) {
 
     private static Row row(NodeField field, Version version, EventGraph graph, QuotedLines source) {
         long nanos = graph.nanos(version.event());
-        String time = nanos < 0 ? "init" : Phrases.time(nanos);
+        String time = nanos < 0 ? "init" : Durations.rounded(nanos);
         String place = version.stack().stream()
                 .min(Comparator.comparing(line -> !source.isOwn(line)))
                 .map(line -> ", " + source.name(line))

@@ -4,7 +4,6 @@ import bench.explain.Explanation.Culprit;
 import bench.explain.Explanation.Line;
 import bench.explain.TraceRows.Row;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
 import bench.steps.Violation.Note;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import sim.engine.Envelope;
 import sim.event.Event;
+import text.Durations;
 
 /** The steps that led to a broken rule. Each effect becomes a row, and each message a mark on the run's own row. */
 final class RuleSteps {
@@ -96,7 +96,7 @@ final class RuleSteps {
             what = effects.removeLast().line().what() + ", " + what;
         }
         long nanos = graph.nanos(position);
-        String time = nanos < 0 ? "at init" : Phrases.time(nanos);
+        String time = nanos < 0 ? "at init" : Durations.rounded(nanos);
         var line = new Line(
                 time, nanos / 1e6, note.actor(), what, remark, changeOf(note).orElse(position));
         effects.add(new Row(line, List.of(), position, notes.reversed().indexOf(note)));

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sim.event.Event;
 import sim.fault.Act;
+import text.Durations;
 
 /** Puts events into rows. Events that repeat share a row, and so do most requests and their replies. */
 final class TraceRows {
@@ -292,7 +293,7 @@ final class TraceRows {
     }
 
     private String time(int id) {
-        return graph.nanos(id) < 0 ? "at init" : Phrases.time(graph.nanos(id));
+        return graph.nanos(id) < 0 ? "at init" : Durations.rounded(graph.nanos(id));
     }
 
     private Optional<Cells> cells(int id) {

@@ -1,12 +1,12 @@
 package bench.history;
 
 import java.math.BigInteger;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import node.Json;
 import node.RpcError;
+import text.Durations;
 
 /**
  * One line of a history: a process begins an operation, or learns how it ended.
@@ -63,7 +63,7 @@ public record Op<A>(
 
     /** Locates the event in a sentence: {@code 12.345 s}, or {@code line 7} if it has no time. */
     public String when() {
-        return hasTime() ? String.format(Locale.ROOT, "%.3f s", timeNanos / 1e9) : position.toString();
+        return hasTime() ? Durations.seconds(timeNanos) : position.toString();
     }
 
     /** What an answer of this error is called in a history. */

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import text.Durations;
+import text.Plural;
 
 /**
  * A recorded history, judged. This is what {@code judge --json} writes, names in snake case.
@@ -122,12 +124,12 @@ public record JudgedHistory(
         if (!evidence.context().isEmpty() && !operation.isIndefinite()) {
             var end = operation.completion();
             note = (operation.isOk() ? "ok" : note) + " at "
-                    + (end.hasTime() ? Phrases.time(end.timeNanos()) : end.when());
+                    + (end.hasTime() ? Durations.rounded(end.timeNanos()) : end.when());
         }
         long nanos = operation.startNanos();
         String what = Phrases.operation(operation, evidence.key());
         return invocation.hasTime()
-                ? new Explanation.Line(Phrases.time(nanos), nanos / 1e6, invocation.client(), what, note)
+                ? new Explanation.Line(Durations.rounded(nanos), nanos / 1e6, invocation.client(), what, note)
                 : new Explanation.Line(invocation.when(), null, invocation.client(), what, note);
     }
 
@@ -144,11 +146,10 @@ public record JudgedHistory(
     public void print(PrintWriter out, Details details) {
         out.printf(
                 Locale.ROOT,
-                "%s: %s, %d %s (%d ok, %d failed, %d unknown) judged in %.1f s%n",
+                "%s: %s, %s (%d ok, %d failed, %d unknown) judged in %.1f s%n",
                 workload,
                 verdict,
-                ops,
-                ops == 1 ? "operation" : "operations",
+                Plural.count(ops, "operation"),
                 ok,
                 failed,
                 indefinite,

@@ -4,10 +4,11 @@ import bench.run.Stress;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import sim.fault.Fault;
+import text.Durations;
+import text.Plural;
 
 /** Puts the settings of a run into words. */
 public final class RunDescription {
@@ -17,7 +18,7 @@ public final class RunDescription {
     public static String of(Trial trial) {
         Options run = trial.options();
         var parts = new ArrayList<String>();
-        parts.add(run.nodeCount() == 1 ? "1 node" : run.nodeCount() + " nodes");
+        parts.add(Plural.count(run.nodeCount(), "node"));
         parts.add(load(run));
         if (run.partition()) {
             parts.add("with partitions");
@@ -40,12 +41,8 @@ public final class RunDescription {
     }
 
     static String load(Options run) {
-        return plain(run.rate()) + (run.rate() == 1 ? " operation" : " operations") + "/s for "
-                + seconds(run.timeLimit());
-    }
-
-    static String seconds(Duration duration) {
-        return plain(Math.round(duration.toNanos() / 1e5) / 1e4) + " s";
+        return plain(run.rate()) + " " + Plural.noun(run.rate(), "operation") + "/s for "
+                + Durations.plain(run.timeLimit());
     }
 
     private static String style(Stress stress) {

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import sim.fault.Fault;
+import text.Durations;
+import text.Plural;
 
 /** Says where a failure came from, so that a learner can find its conditions in the task. */
 public final class RunOrigin {
@@ -66,22 +68,22 @@ public final class RunOrigin {
     private static List<String> load(Options run, Options official) {
         var differences = new ArrayList<String>();
         if (run.nodeCount() != official.nodeCount()) {
-            differences.add(count(run.nodeCount(), "node"));
+            differences.add(Plural.count(run.nodeCount(), "node"));
         }
         if (run.concurrency() * official.nodeCount() != official.concurrency() * run.nodeCount()) {
             differences.add(
                     run.concurrency() % run.nodeCount() == 0
-                            ? count(run.concurrency() / run.nodeCount(), "client") + " per node"
-                            : count(run.concurrency(), "client"));
+                            ? Plural.count(run.concurrency() / run.nodeCount(), "client") + " per node"
+                            : Plural.count(run.concurrency(), "client"));
         }
         if (run.rate() != official.rate() || !run.timeLimit().equals(official.timeLimit())) {
             differences.add(RunDescription.load(run));
         }
         if (run.keyCount() != null && !run.keyCount().equals(official.keyCount())) {
-            differences.add(count(run.keyCount(), "key") + " at a time");
+            differences.add(Plural.count(run.keyCount(), "key") + " at a time");
         }
         if (run.maxWritesPerKey() != official.maxWritesPerKey()) {
-            differences.add("up to " + count(run.maxWritesPerKey(), "write") + " per key");
+            differences.add("up to " + Plural.count(run.maxWritesPerKey(), "write") + " per key");
         }
         return differences;
     }
@@ -93,7 +95,7 @@ public final class RunOrigin {
             differences.add("no partitions");
         } else if (run.partition()
                 && !(official.partition() && run.nemesisInterval().equals(official.nemesisInterval()))) {
-            differences.add("partitions of up to " + RunDescription.seconds(partition));
+            differences.add("partitions of up to " + Durations.plain(partition));
         }
         double delayMillis = Conditions.delayMillis(run, official);
         if (Double.isInfinite(delayMillis) || (delayMillis <= 0 && run.latencyMillis() != official.latencyMillis())) {
@@ -106,9 +108,5 @@ public final class RunOrigin {
                 .sorted()
                 .forEach(fault -> differences.add("the fault " + fault.word()));
         return differences;
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

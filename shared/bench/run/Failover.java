@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import node.RpcError;
 import sim.fault.Effect;
 import sim.fault.FaultSchedule;
+import text.Durations;
 
 /**
  * Checks what consensus is for: while a minority of the nodes is cut off, paused or down, each node of the connected
@@ -166,11 +167,11 @@ public final class Failover {
                 .collect(Collectors.joining(" and "));
         String text = String.format(
                 Locale.ROOT,
-                "%s while %s from %.3f s on. It had enough nodes and %d s to recover, but the %s that %s got at %s"
+                "%s while %s from %s on. It had enough nodes and %d s to recover, but the %s that %s got at %s"
                         + " still ended with %s",
                 outage.what(),
                 absences,
-                period.start().toNanos() / 1e9,
+                Durations.seconds(period.start().toNanos()),
                 DEADLINE.toSeconds(),
                 last.invocation().f(),
                 last.node(),

@@ -3,9 +3,9 @@ package bench.search;
 import bench.run.Schedule;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import sim.explore.Mishap;
 import sim.explore.Scheduler;
+import text.Durations;
 
 /**
  * What was seen of all cases of one size in which the same kind of thing goes wrong.
@@ -57,7 +57,7 @@ public record Coverage(
                     inWords(Scheduler.LONGEST_MISHAP));
 
     private static String inWords(Duration duration) {
-        return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1e3);
+        return Durations.seconds(duration.toNanos(), 1);
     }
 
     static Coverage of(List<Case> cases) {

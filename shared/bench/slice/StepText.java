@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import text.Durations;
 import tools.jackson.databind.JsonNode;
 
 /** Writes a step's expression, and the value that it had at the time. */
@@ -95,7 +96,7 @@ public final class StepText {
                 case String text -> '"' + text + '"';
                 case Character letter -> "'" + letter + "'";
                 case JsonNode json -> json.toString();
-                case Duration duration -> seconds(duration);
+                case Duration duration -> Durations.plain(duration);
                 case null, default -> Contents.flatten(step.value);
             };
         }
@@ -119,9 +120,5 @@ public final class StepText {
 
     private static String key(Step part) {
         return part.key != null && part.key.object == null ? value(part.key) : part.location.key();
-    }
-
-    static String seconds(Duration duration) {
-        return (duration.toSeconds() * 1000.0 + duration.toMillisPart()) / 1000 + " s";
     }
 }

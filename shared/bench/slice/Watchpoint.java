@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import node.Node;
 import sim.event.Place;
+import text.Durations;
 
 /**
  * Follows the value at one path of one node, across restarts. It compares values, so it also sees a change that was made
@@ -71,7 +72,7 @@ public final class Watchpoint {
             return "absent";
         }
         if (Contents.isScalar(value)) {
-            String text = value instanceof Duration duration ? StepText.seconds(duration) : Contents.flatten(value);
+            String text = value instanceof Duration duration ? Durations.plain(duration) : Contents.flatten(value);
             return text.isBlank() ? '"' + text + '"' : text;
         }
         if (!Contents.isContainer(value) || depth == MAX_DEPTH) {

@@ -1,10 +1,9 @@
 package bench.support;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import text.MarkupTable;
 
 /**
  * A table as it is read.
@@ -22,26 +21,21 @@ public record Grid(String title, List<String> header, List<List<String>> rows) {
     }
 
     public String toMarkdown() {
-        var rule = header.stream().map(name -> "---").toList();
-        return "## " + title + "\n\n"
-                + Stream.concat(Stream.of(header, rule), rows.stream())
-                        .map(line -> "| " + String.join(" | ", line) + " |\n")
-                        .collect(joining());
+        return "## " + title + "\n\n" + new MarkupTable(header, rows).markdown();
     }
 
     public String toAsciiDoc() {
-        return "== " + title + "\n\n[%autowidth,options=\"header\"]\n" + asciiDocCells();
+        return "== " + title + "\n\n" + inAsciiDoc().asciiDoc("%autowidth");
     }
 
-    /** Returns the table without its title and attributes. */
-    public String asciiDocCells() {
-        return "|===\n"
-                + lines().map(line -> line.stream()
-                                        .map(cell -> "|" + cell.replace("*", "{asterisk}"))
-                                        .collect(joining(" "))
-                                + "\n")
-                        .collect(joining())
-                + "|===\n";
+    /** Returns the table without its title, and with its asterisks escaped. */
+    public MarkupTable inAsciiDoc() {
+        return new MarkupTable(
+                withoutBold(header), rows.stream().map(Grid::withoutBold).toList());
+    }
+
+    private static List<String> withoutBold(List<String> cells) {
+        return cells.stream().map(cell -> cell.replace("*", "{asterisk}")).toList();
     }
 
     public static String number(String format, Object... values) {

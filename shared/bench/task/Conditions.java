@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import sim.fault.Fault;
+import text.Durations;
+import text.Plural;
 
 /**
  * What a node must survive in a stage. It gives that part of the task's text, and it binds the runs of a check in both
@@ -186,6 +188,6 @@ public record Conditions(
     }
 
     private static String inWords(Duration duration) {
-        return duration.toSecondsPart() == 0 ? duration.toMinutes() + " minutes" : duration.toSeconds() + " s";
+        return duration.toSecondsPart() == 0 ? Plural.count(duration.toMinutes(), "minute") : Durations.plain(duration);
     }
 }

@@ -20,7 +20,7 @@ public record Report(Grid table, Map<String, String> figures) {
         new TreeMap<>(figures).forEach((name, value) -> text.append(":" + name + ": " + value + "\n"));
         text.append("\n.").append(table.title()).append('\n');
         text.append("[cols=\"<1," + (table.header().size() - 1) + "*>1\",options=\"header\",caption=\"\"]\n");
-        return text + table.asciiDocCells();
+        return text + table.inAsciiDoc().asciiDoc();
     }
 
     /** Returns, for example, "Linux, 2 cores, Java 25". */

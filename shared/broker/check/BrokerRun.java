@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import text.Plural;
 
 /** One seed of {@code check 7}: a new cluster, the workload under faults, and the verdict. */
 final class BrokerRun {
@@ -90,14 +91,14 @@ final class BrokerRun {
     private Outcome withFaults(Outcome outcome) {
         var opinion = outcome.opinion();
         var fired = faultLog.counts().entrySet().stream()
-                .map(entry -> Phrases.count(entry.getValue(), entry.getKey().noun()))
+                .map(entry -> Plural.count(entry.getValue(), entry.getKey().noun()))
                 .toList();
         if (!fired.isEmpty()) {
             long appends = outcome.history().ops().stream()
                     .filter(op -> op.type() == Op.Type.OK && op.action() instanceof KafkaAction.Send)
                     .count();
             opinion = opinion.remarking(
-                    "the brokers acknowledged " + Phrases.count(appends, "append") + " during " + Phrases.list(fired));
+                    "the brokers acknowledged " + Plural.count(appends, "append") + " during " + Phrases.list(fired));
             if (!faults.isEmpty()) {
                 var scenarios = faultLog.scenarios().stream()
                         .distinct()

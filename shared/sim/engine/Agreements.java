@@ -1,11 +1,11 @@
 package sim.engine;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import node.Json;
 import sim.event.Disagreement;
 import sim.runtime.NodeEnded;
+import text.Durations;
 
 /** Checks the calls of {@link node.Invariants#agree}: each name has one value for the whole run. */
 final class Agreements {
@@ -40,7 +40,6 @@ final class Agreements {
 
     private static String describe(Declaration declaration, String value) {
         String shown = value.length() > MAX_SHOWN_CHARACTERS ? value.substring(0, MAX_SHOWN_CHARACTERS) + "..." : value;
-        return String.format(
-                Locale.ROOT, "%s declared %s at %.3f s", declaration.node(), shown, declaration.timeNanos() / 1e9);
+        return declaration.node() + " declared " + shown + " at " + Durations.seconds(declaration.timeNanos());
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import node.Message;
 import node.RpcError;
+import text.Plural;
 
 /** Counts the errors between servers that point to a bug, as opposed to a refusal or a timeout. */
 public final class ErrorReplies {
@@ -36,7 +37,7 @@ public final class ErrorReplies {
         Message first = tally.first();
         String count = String.format(Locale.ROOT, "%,d", tally.count());
         String text = first.body().has("text") ? ": " + first.body().get("text") : "";
-        return "servers sent each other " + count + (tally.count() == 1 ? " reply" : " replies") + " with error " + code
+        return "servers sent each other " + count + " " + Plural.noun(tally.count(), "reply") + " with error " + code
                 + "; the first was from " + first.src() + " to " + first.dest() + text;
     }
 }

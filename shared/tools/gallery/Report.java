@@ -4,6 +4,8 @@ import bench.gallery.Exhibit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import text.MarkupTable;
+import text.Plural;
 import tools.gallery.Gallery.Catch;
 import tools.gallery.Gallery.Clearance;
 
@@ -66,29 +68,20 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
 
     /** Who was caught for each anomaly, by checker. */
     public String toAsciiDoc() {
-        var text = new StringBuilder("""
-            [cols="2,2,3,1,6",options="header"]
-            |===
-            |Checker |Anomaly |Node |Seed |What the judge reported
-            """);
-        caught.stream()
+        List<List<String>> rows = caught.stream()
                 .filter(each -> each.seed != null)
                 .sorted(Comparator.comparing(Caught::checker)
                         .thenComparing(Caught::anomaly)
                         .thenComparing(Caught::file))
-                .forEach(each -> text.append("|")
-                        .append(each.checker)
-                        .append(" |")
-                        .append(each.anomaly)
-                        .append(each.severity.equals("warns") ? " (note)" : "")
-                        .append(" |")
-                        .append(link(each.file))
-                        .append(" |")
-                        .append(each.seed)
-                        .append(" |")
-                        .append(literal(each.text))
-                        .append('\n'));
-        return text.append("|===\n").toString();
+                .map(each -> List.of(
+                        each.checker,
+                        each.anomaly + (each.severity.equals("warns") ? " (note)" : ""),
+                        link(each.file),
+                        each.seed.toString(),
+                        literal(each.text)))
+                .toList();
+        List<String> header = List.of("Checker", "Anomaly", "Node", "Seed", "What the judge reported");
+        return new MarkupTable(header, rows).asciiDoc("cols=\"2,2,3,1,6\"");
     }
 
     /** The link names the folder because some variants have the same file name as a gallery node. */
@@ -99,7 +92,7 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
     /** Returns a table cell that shows the sentence as it is, even if it contains AsciiDoc markup. */
     private static String literal(String sentence) {
         String oneLine = sentence.strip().replaceAll("\\s+", " ");
-        return "pass:c[" + oneLine.replace("]", "\\]").replace("|", "\\|") + "]";
+        return "pass:c[" + oneLine.replace("]", "\\]") + "]";
     }
 
     /** All in one line. */
@@ -111,8 +104,8 @@ public record Report(List<Caught> caught, List<Cleared> cleared) {
                 .map(each -> each.checker + each.anomaly)
                 .distinct()
                 .count();
-        return nodes + (nodes == 1 ? " wrong node, " : " wrong nodes, ") + anomalies
-                + (anomalies == 1 ? " anomaly, " : " anomalies, ") + (caught.size() - missed) + " of " + caught.size()
+        return Plural.count(nodes, "wrong node") + ", " + Plural.count(anomalies, "anomaly") + ", "
+                + (caught.size() - missed) + " of " + caught.size()
                 + " caught; " + (cleared.size() - accused) + " of " + cleared.size() + " look-alikes clean";
     }
 }

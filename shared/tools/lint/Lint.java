@@ -54,6 +54,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import text.Plural;
 
 /** The {@code lint} verb: selects the files, runs Checkstyle and the compiler on them, and prints the problems. */
 @Command(
@@ -132,7 +133,9 @@ public final class Lint implements Callable<Integer> {
         problems.forEach(problem -> out.println(problem.describe(tree.root())));
         out.printf(
                 "%s in %s (%d exempt)%n",
-                count(problems.size(), "problem"), count(files.size(), "file"), selected.size() - files.size());
+                Plural.count(problems.size(), "problem"),
+                Plural.count(files.size(), "file"),
+                selected.size() - files.size());
         return problems.isEmpty() ? 0 : PROBLEMS_FOUND;
     }
 
@@ -155,9 +158,5 @@ public final class Lint implements Callable<Integer> {
             named.addAll(found);
         }
         return List.copyOf(named);
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

@@ -1,11 +1,11 @@
 package workshop.judge;
 
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.report.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
 import sim.event.Event;
+import text.Durations;
 
 /** What the nodes logged in a traced run, with the times that the explanation's timeline uses. */
 final class TimedLog {
@@ -34,7 +34,7 @@ final class TimedLog {
 
     private static String describe(EventGraph graph, int id) {
         var entry = (Event.Logged) graph.event(id);
-        String time = graph.nanos(id) < 0 ? "at init" : Phrases.time(graph.nanos(id));
+        String time = graph.nanos(id) < 0 ? "at init" : Durations.rounded(graph.nanos(id));
         return "%8s  %s: %s".formatted(time, entry.node(), entry.line());
     }
 }

@@ -92,7 +92,7 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
                         ? ""
                         : String.valueOf(row.samples().seeds())));
         List<String> header = line("version", row -> name(row) + results.caveat(row));
-        return "[%autowidth,options=\"header\"]\n" + new Grid("", header, lines).asciiDocCells();
+        return new Grid("", header, lines).inAsciiDoc().asciiDoc("%autowidth");
     }
 
     /** A change gets no emphasis, because the site shows that in a table as a failure. */

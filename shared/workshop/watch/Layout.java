@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
+import text.Plural;
 import workshop.judge.Step;
 
 /** Arranges the header, the text in view, the judge's checklist and the keys on a terminal of a given size. */
@@ -94,7 +95,7 @@ final class Layout {
     private static String scrollPosition(Viewport viewport) {
         int below = viewport.rowsBelow();
         if (below > 0) {
-            return "↓ " + below + (below == 1 ? " more line" : " more lines") + " (arrows, space)";
+            return "↓ " + Plural.count(below, "more line") + " (arrows, space)";
         }
         return viewport.rowsAbove() > 0 ? "↑ more above" : "";
     }

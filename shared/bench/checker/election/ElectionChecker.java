@@ -10,9 +10,9 @@ import bench.history.Operation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
+import text.Durations;
 
 /**
  * Judges leader election. A term never has two leaders. In a long enough {@link CalmPeriod}, every node of the majority
@@ -143,10 +143,7 @@ public final class ElectionChecker implements Checker<Status> {
     }
 
     private static String describe(CalmPeriod period) {
-        return String.format(
-                Locale.ROOT,
-                "%s could reach each other from %.3f s on",
-                String.join(", ", period.majority()),
-                period.start().toNanos() / 1e9);
+        return String.join(", ", period.majority()) + " could reach each other from "
+                + Durations.seconds(period.start().toNanos()) + " on";
     }
 }

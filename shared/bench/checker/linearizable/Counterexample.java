@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import text.Durations;
 
 /**
  * Describes a violation with the {@code toString} of the user's requests, replies and states.
@@ -215,7 +215,7 @@ record Counterexample<S, Q>(KeyHistory<S, Q> history, int misfit, List<Integer> 
         if (!event.hasTime() || nanos >= MILLISECOND) {
             return event.when();
         }
-        return String.format(Locale.ROOT, nanos >= MICROSECOND ? "%.6f s" : "%.9f s", event.timeNanos() / 1e9);
+        return Durations.seconds(event.timeNanos(), nanos >= MICROSECOND ? 6 : 9);
     }
 
     private String row(int index) {

@@ -2,6 +2,7 @@ package bench.checker.linearizable;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import text.Durations;
 
 /** Ends a search before it runs out of time or heap. It measures the heap, because a user's states may have any size. */
 final class ResourceGuard {
@@ -41,7 +42,7 @@ final class ResourceGuard {
         }
         long now = System.nanoTime();
         if (now - startNanos >= limitNanos) {
-            throw new Exhausted("reached its time limit of " + limitNanos / 1_000_000 / 1e3 + " s");
+            throw new Exhausted("reached its time limit of " + Durations.plain(Duration.ofNanos(limitNanos)));
         }
         boolean wereQuick = now - lastLookNanos < NANOS_BETWEEN_LOOKS;
         stepsBetweenLooks = wereQuick ? Math.min(2 * stepsBetweenLooks, MAX_STEPS_BETWEEN_LOOKS) : 1;

@@ -18,7 +18,7 @@ import static bench.checker.txn.DependencyGraph.WW_REALTIME;
 import bench.history.Operation;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
+import text.Durations;
 
 /**
  * Transactions each of which must come before the next, and the last before the first.
@@ -112,7 +112,7 @@ record Cycle(int[] transactions, int[] types) {
         if (!earlier.completion().hasTime() || !later.invocation().hasTime()) {
             return "";
         }
-        return String.format(Locale.ROOT, "%.3f s ", (later.startNanos() - earlier.endNanos()) / 1e9);
+        return Durations.seconds(later.startNanos() - earlier.endNanos()) + " ";
     }
 
     private static String name(int place) {

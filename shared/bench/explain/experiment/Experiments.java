@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import sim.explore.Mishap;
+import text.Plural;
 
 /**
  * Tests what a failure needs by removing it and running again: the faults, a store's stale values, or the overlap of
@@ -58,7 +59,7 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
                 .map(act -> FaultPhrases.noun(act.fault()))
                 .distinct()
                 .toList();
-        var removed = nouns.size() > 1 ? "faults" : Phrases.noun(faults.size(), nouns.getFirst());
+        var removed = nouns.size() > 1 ? "faults" : Plural.noun(faults.size(), nouns.getFirst());
         return repeat(calm, "without the " + removed);
     }
 

@@ -24,6 +24,7 @@ import sim.fault.Act;
 import sim.fault.Cut;
 import sim.fault.Effect;
 import sim.fault.NodeChange;
+import text.Durations;
 
 /**
  * The events of a traced run, ordered by happens-before. An event's id is its index in the trace, so an event has a
@@ -176,7 +177,7 @@ public final class EventGraph {
 
     /** Returns {@code at 4.1 ms}. */
     public String when(int id) {
-        return nanos(id) < 0 ? "during start-up" : "at " + Phrases.time(nanos(id));
+        return nanos(id) < 0 ? "during start-up" : "at " + Durations.rounded(nanos(id));
     }
 
     /** Returns all messages, in the order in which they were sent. */

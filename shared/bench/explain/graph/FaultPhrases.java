@@ -9,6 +9,7 @@ import sim.fault.EarlyTimer;
 import sim.fault.Effect;
 import sim.fault.Fault;
 import sim.fault.NodeChange;
+import text.Durations;
 
 /** Puts faults into words. */
 public final class FaultPhrases {
@@ -38,13 +39,14 @@ public final class FaultPhrases {
             case EarlyTimer(String node, String timer) -> node + "'s timer \"" + timer + "\" fires early";
             case NodeChange change -> change.description();
             case Effect.Fate fate -> fate(fate);
-            case Effect.Spike(long delayNanos) -> "latency rises by " + Phrases.time(delayNanos);
+            case Effect.Spike(long delayNanos) -> "latency rises by " + Durations.rounded(delayNanos);
             case Effect.Slow slow -> slow.node() + " is slow";
             case Effect.Pause(String node) -> node + " is paused";
             case Effect.Crash(String node) -> node + " crashes";
             case Effect.PowerLoss _ -> "power loss: all nodes crash";
             case Effect.Clock(String node, long offsetNanos) ->
-                node + "'s clock is " + Phrases.time(Math.abs(offsetNanos)) + (offsetNanos > 0 ? " ahead" : " behind");
+                node + "'s clock is " + Durations.rounded(Math.abs(offsetNanos))
+                        + (offsetNanos > 0 ? " ahead" : " behind");
         };
     }
 
@@ -52,8 +54,8 @@ public final class FaultPhrases {
         var delays = fate.delaysNanos();
         return switch (delays.size()) {
             case 0 -> "lost in the network";
-            case 1 -> "delayed by " + Phrases.time(delays.getFirst());
-            default -> "duplicated, copy delayed by " + Phrases.time(delays.getLast());
+            case 1 -> "delayed by " + Durations.rounded(delays.getFirst());
+            default -> "duplicated, copy delayed by " + Durations.rounded(delays.getLast());
         };
     }
 

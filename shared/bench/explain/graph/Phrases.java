@@ -4,55 +4,30 @@ import bench.history.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import node.Json;
 import sim.event.Event;
+import text.Plural;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Puts times, values, messages and state changes into words. */
+/** Puts values, messages and state changes into words. */
 public final class Phrases {
     /** The most characters that fit into a width, but are dropped so as not to split a word. */
     private static final int MAX_DROPPED = 20;
 
     private Phrases() {}
 
-    /** Returns {@code 4.1 ms}, {@code 646 ms} or {@code 10.2 s}. */
-    public static String time(long nanos) {
-        double millis = nanos / 1e6;
-        if (millis < 100) {
-            return String.format(Locale.ROOT, "%.1f ms", millis);
-        }
-        if (millis < 10_000) {
-            return String.format(Locale.ROOT, "%.0f ms", millis);
-        }
-        return String.format(Locale.ROOT, "%.1f s", millis / 1000);
-    }
-
-    /** Returns {@code 1 read} or {@code 2 reads}. */
-    public static String count(long count, String noun) {
-        return count + " " + noun(count, noun);
-    }
-
     /** Counts each kind of noun, in alphabetical order: {@code 1 read}, {@code 2 writes}. */
     public static List<String> counts(Stream<String> nouns) {
         Map<String, Integer> counts = new TreeMap<>();
         nouns.forEach(noun -> counts.merge(noun, 1, Integer::sum));
         return counts.keySet().stream()
-                .map(noun -> count(counts.get(noun), noun))
+                .map(noun -> Plural.count(counts.get(noun), noun))
                 .toList();
-    }
-
-    /** Returns {@code noun}, in the plural unless {@code count} is 1. */
-    public static String noun(long count, String noun) {
-        if (count == 1 || noun.equals("cas") || noun.endsWith("_offsets")) {
-            return noun;
-        }
-        return noun + (noun.matches(".*(s|sh|o)") ? "es" : "s");
     }
 
     /** Returns {@code n0}, {@code n0 and n1} or {@code n0, n1 and n2}. */

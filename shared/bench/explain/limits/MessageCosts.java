@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import sim.event.Event;
 import sim.event.Place;
+import text.Durations;
 
 /** Says where the messages between servers go: by type, by line, and by what they achieve. */
 final class MessageCosts {
@@ -113,7 +114,7 @@ final class MessageCosts {
                 .findFirst();
         if (response.isPresent()) {
             long nanos = graph.nanos(response.get().start()) - graph.nanos(first.sent());
-            statement += "; the response to the first arrived after " + Phrases.time(nanos);
+            statement += "; the response to the first arrived after " + Durations.rounded(nanos);
             boolean hasTimedOut = first.expectsReply()
                     && hasResumedBefore(first, response.get().start());
             boolean isImpatient =

@@ -1,6 +1,5 @@
 package bench.explain.pitfall;
 
-import bench.explain.graph.Phrases;
 import bench.explain.graph.Words;
 import bench.explain.pitfall.Content.Elements;
 import bench.explain.pitfall.Content.Entry;
@@ -16,6 +15,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.stream.IntStream;
 import sim.runtime.NodeCode;
+import text.Plural;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -205,7 +205,7 @@ record Comparison(String path, Content owner, Optional<String> field, boolean is
     private static String describe(Content content) {
         if (content instanceof Elements collection) {
             int size = collection.elements().size();
-            return size == 0 ? "none" : Phrases.count(size, "value");
+            return size == 0 ? "none" : Plural.count(size, "value");
         }
         if (content.equals(Content.NULL)) {
             return "null";

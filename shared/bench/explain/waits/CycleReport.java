@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import sim.event.Event;
+import text.Durations;
 
 /** Puts one turn of a loop into words, with a line for each message. */
 final class CycleReport {
@@ -125,7 +126,7 @@ final class CycleReport {
 
     private String headline(Cycle cycle) {
         Exchange.Channel channel = cycle.last().channel();
-        String since = Phrases.time(
+        String since = Durations.rounded(
                 Math.max(0, graph.nanos(cycle.turns().getFirst().message().sent())));
         String actors = channel.sender().equals(channel.receiver())
                 ? channel.sender() + " repeats"

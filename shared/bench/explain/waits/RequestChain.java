@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import sim.event.Event;
+import text.Durations;
 
 /**
  * Follows a failed request to its handler, from there to what the handler waited for, and so on. The chain ends at an
@@ -66,7 +67,7 @@ final class RequestChain {
     private void undelivered(TracedMessage message, int deadline) {
         String fate = message.drop()
                 .map(fault -> " never arrived: " + FaultPhrases.dropClause(fault))
-                .orElse(" had not arrived after " + Phrases.time(nanos(message.sent(), deadline)));
+                .orElse(" had not arrived after " + Durations.rounded(nanos(message.sent(), deadline)));
         facts.link(message.sent(), name(message) + " to " + message.dest(), fate);
         boolean isCutOff = message.isBetweenServers() && message.drop().isPresent();
         if (isCutOff && !graph.trace().isFromWire()) {
@@ -142,7 +143,7 @@ final class RequestChain {
         } else {
             waitStarts.add(longest.start());
             String count = waits.size() == 1 ? "" : waits.size() + " times, the longest ";
-            followWait(task, longest, subject + " waited " + count + Phrases.time(nanos));
+            followWait(task, longest, subject + " waited " + count + Durations.rounded(nanos));
         }
         showInputs(task, deadline);
     }

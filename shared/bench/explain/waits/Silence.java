@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import sim.event.Trace;
+import text.Durations;
+import text.Plural;
 
 /** Explains nodes that no longer do anything of their own accord. */
 record Silence(StuckPeriod period, Facts facts) {
@@ -38,7 +40,7 @@ record Silence(StuckPeriod period, Facts facts) {
     void report(List<String> nodes) {
         EventGraph graph = period.graph();
         String since = lastMessage(nodes)
-                .map(last -> Phrases.time(Math.max(0, graph.nanos(last.sent()))) + " on")
+                .map(last -> Durations.rounded(Math.max(0, graph.nanos(last.sent()))) + " on")
                 .orElse("the start");
         facts.because(Cause.SILENCE)
                 .say("From " + since + ", " + Words.some(nodes.stream().sorted())
@@ -85,7 +87,7 @@ record Silence(StuckPeriod period, Facts facts) {
         int first = waits.getFirst().start();
         facts.detail("A task of " + period.witness().server() + " began to await " + graph.when(first)
                 + graph.where(first) + ", and still does"
-                + (waits.size() == 1 ? "" : ", with " + Phrases.count(waits.size() - 1, "later task")));
+                + (waits.size() == 1 ? "" : ", with " + Plural.count(waits.size() - 1, "later task")));
         facts.show(first);
     }
 

@@ -4,7 +4,6 @@ import bench.explain.finding.Advice;
 import bench.explain.finding.Cause;
 import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
-import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedTask;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
 import sim.event.Timer;
+import text.Durations;
 
 /** Finds a timer that could have sent a value, but had not fired when a read missed the value. */
 record LateTimers(EventGraph graph, Predicate<TracedTask> hadValue, Facts facts) {
@@ -31,11 +31,11 @@ record LateTimers(EventGraph graph, Predicate<TracedTask> hadValue, Facts facts)
         pending.ifPresent(timer -> {
             Optional<Step> delay =
                     callOf(timer).flatMap(call -> delayOf(call, timer)).map(Step::origin);
-            facts.decide(
-                    sender + " had set a timer of " + Phrases.time(timer.delay().toNanos())
-                            + delay.map(step -> ", from " + StepWords.withValues(step) + new StepWords(graph).at(step))
-                                    .orElse("")
-                            + ", which had not fired by the read " + graph.when(before));
+            facts.decide(sender + " had set a timer of "
+                    + Durations.rounded(timer.delay().toNanos())
+                    + delay.map(step -> ", from " + StepWords.withValues(step) + new StepWords(graph).at(step))
+                            .orElse("")
+                    + ", which had not fired by the read " + graph.when(before));
             facts.because(Cause.LATE_TIMER).advise(Advice.SHORTEN_TIMER);
         });
         return pending.isPresent();

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.explain.Explanation;
-import bench.explain.graph.Phrases;
 import bench.report.StrictnessNote;
 import bench.run.Outcome;
 import bench.run.Verdict;
@@ -21,6 +20,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import sim.event.Event;
 import sim.event.Trace;
+import text.Durations;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -119,7 +119,7 @@ public final class HtmlReport {
                 .filter(Event.Unseen.class::isInstance)
                 .findFirst()
                 .ifPresent(end -> notes.add("The nodes' state was too large to record throughout, so this page has it"
-                        + " only for the first " + Phrases.time(Math.max(0, end.timeNanos() - startNanos))
+                        + " only for the first " + Durations.rounded(Math.max(0, end.timeNanos() - startNanos))
                         + ". A run with a lower --rate records it for longer."));
         maxTextLength.ifPresent(length -> notes.add(String.format(
                 Locale.ROOT,

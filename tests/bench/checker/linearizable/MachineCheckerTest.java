@@ -91,7 +91,7 @@ final class MachineCheckerTest {
             }
         });
         assertTrue(
-                message.startsWith("the checker gave up: the history has") && message.contains("time limit of 0.0 s"),
+                message.startsWith("the checker gave up: the history has") && message.contains("time limit of 0 s"),
                 message);
         assertTrue(failure(new Specimen.HintedQueue()).contains("No order explains this reply"));
     }

@@ -38,6 +38,7 @@ import sim.fault.Act;
 import sim.fault.Cut;
 import sim.fault.Effect;
 import sim.fault.NodeChange;
+import text.Durations;
 
 /**
  * Checks the promise at the top of {@code bench.explain.Timeline}. It reads the rows as a person does, from their words,
@@ -298,7 +299,7 @@ public final class TracePromise {
                                     && (other.isMarked() || !row.isMarked()));
                     require(
                             hasRow,
-                            "its arrival at " + Phrases.time(graph.nanos(delivery.start())) + " has no row",
+                            "its arrival at " + Durations.rounded(graph.nanos(delivery.start())) + " has no row",
                             row);
                 }
             }
