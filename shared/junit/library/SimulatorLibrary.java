@@ -28,7 +28,7 @@ public final class SimulatorLibrary {
     }
 
     public static Contents contents(Path shared) throws IOException {
-        Contents contents = Contents.of(shared, List.of("junit", "sim", "bench"));
+        Contents contents = Contents.of(shared, List.of("junit", "sim", "bench", "text"));
         for (String folder : LEFT_OUT) {
             contents.binaries().keySet().removeIf(name -> name.startsWith(folder));
             contents.sources().keySet().removeIf(name -> name.startsWith(folder));
