@@ -36,13 +36,6 @@ final class ApiList {
         entriesByHeading.computeIfAbsent(heading, _ -> new TreeSet<>()).addAll(entries);
     }
 
-    /** Drops the headings with this prefix that {@code chosen} does not have. */
-    void keepOnlyChosen(String prefix, ApiList chosen) {
-        entriesByHeading
-                .keySet()
-                .removeIf(heading -> heading.startsWith(prefix) && !chosen.entriesByHeading.containsKey(heading));
-    }
-
     /** Returns the entries that {@code other} lacks, each as {@code heading: entry}. */
     List<String> missingFrom(ApiList other) {
         var missing = new ArrayList<String>();

@@ -1,30 +1,35 @@
 package api;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import bench.gallery.Variant;
-import bench.source.SourceProblem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import testing.FullRun;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Programs that were written against a release keep working: the code has all that {@code config/api} lists. */
+/** What users may rely on changes only on purpose: the code has exactly what {@code config/api} lists. */
 class CompatibilityTest {
     private static final Path SIGNATURES = Path.of("config/api/signatures.txt");
     private static final Path NAMES = Path.of("config/api/names.txt");
-    private static final Path VARIANTS = Path.of("config/api/variants.txt");
-    private static final String SIMULATOR = "shared/sim/";
-    private static final boolean RECORDS_ADDITIONS = System.getenv("WRITE_API") != null;
+    private static final boolean REWRITES_LISTS = System.getenv("WRITE_API") != null;
+    private static final String REWRITE = "WRITE_API=1 ./jbang test CompatibilityTest";
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import (" + JavaApi.OUR_TYPE + ");");
+
+    /** {@code GroupNode} extends these solutions, so what it inherits from them is public too. */
+    private static final List<Path> RAFT_SOLUTIONS = Stream.of("8a", "8b", "8c", "8d")
+            .map(stage -> Path.of("challenges", stage + ".java"))
+            .toList();
 
     @Test
     void javaSignaturesSurvive() throws IOException {
-        ApiList current = JavaApi.of(PublicSources.all(), PublicSources.DEPENDENCIES);
-        current.keepOnlyChosen(SIMULATOR, ApiList.read(SIGNATURES));
+        ApiList current = JavaApi.of(ListedType.all(), RAFT_SOLUTIONS, System.getProperty("java.class.path"));
 
         List<String> addedToNode = current.missingFrom(ApiList.read(SIGNATURES)).stream()
                 .filter(entry -> entry.startsWith("shared/node/Node.java Node: "))
@@ -33,17 +38,19 @@ class CompatibilityTest {
         assertMatches(SIGNATURES, current);
     }
 
-    @Test
-    void aSimulatorTypeIsPromisedOnlyOnceItsHeadingIsListed(@TempDir Path folder) throws IOException {
-        ApiList listed = ApiList.read(Files.writeString(folder.resolve("list"), "shared/sim/A.java A\n"));
-        var current = new ApiList();
-        for (String type : List.of("kv/K.java K", "sim/A.java A", "sim/A.java A.Nested", "sim/B.java B")) {
-            current.add("shared/" + type, List.of("class"));
+    @ParameterizedTest
+    @ValueSource(strings = {"tests/api/saved", "tests/twophase", "tests/lease", "challenges/exercises"})
+    void usersProgramsImportOnlyPublicTypes(Path folder) throws IOException {
+        var imported = new TreeSet<String>();
+        try (var files = Files.newDirectoryStream(folder, "*.{java,txt}")) {
+            for (Path file : files) {
+                IMPORT.matcher(Files.readString(file)).results().forEach(match -> imported.add(match.group(1)));
+            }
         }
+        assertFalse(imported.isEmpty());
+        ListedType.all().forEach(type -> imported.remove(type.qualifiedName()));
 
-        current.keepOnlyChosen(SIMULATOR, listed);
-
-        assertEquals(List.of("shared/kv/K.java K: class", "shared/sim/A.java A: class"), current.missingFrom(listed));
+        assertNone(List.copyOf(imported), folder + " imports these, so docs/testing.adoc must list them as public:");
     }
 
     @Test
@@ -51,32 +58,16 @@ class CompatibilityTest {
         assertMatches(NAMES, PublicNames.all());
     }
 
-    @Test
-    @FullRun
-    void theVariantsClassesAndConstantsSurvive() throws IOException, SourceProblem {
-        assertMatches(VARIANTS, PublicNames.of(Variant.all(Path.of(""))));
-    }
-
-    @Test
-    void aVariantHasTheListedNames() throws IOException, SourceProblem {
-        List<Variant> one = Variant.all(Path.of("")).stream()
-                .filter(variant -> variant.file().endsWith("3c-outbox.java"))
-                .toList();
-
-        assertEquals(1, one.size());
-        assertNone(PublicNames.of(one).missingFrom(ApiList.read(VARIANTS)), VARIANTS + " lacks these:");
-    }
-
     private static void assertMatches(Path file, ApiList current) throws IOException {
         ApiList promised = ApiList.read(file);
-        assertNone(
-                promised.missingFrom(current), file + " promises these, but they changed or are gone. Restore them:");
-        if (RECORDS_ADDITIONS) {
+        List<String> removed = promised.missingFrom(current);
+        if (REWRITES_LISTS) {
+            removed.forEach(entry -> System.out.println("no longer promised: " + entry));
             current.write(file);
         } else {
             assertNone(
-                    current.missingFrom(promised),
-                    "These are new. Make them internal, or list them with WRITE_API=1 ./jbang test CompatibilityTest:");
+                    removed, file + " promises these, but they changed or are gone. Restore them, or run " + REWRITE);
+            assertNone(current.missingFrom(promised), "These are new. Make them internal, or run " + REWRITE);
         }
     }
 

@@ -23,9 +23,11 @@ import javax.lang.model.util.Elements;
 
 /**
  * Describes a type as lines, such that a change which breaks a user's source removes a line. So whatever must not grow
- * stands on one line: a record's components, a sealed type's subtypes, and the methods that a user must implement.
+ * stands on one line: a record's components, and the methods that a user must implement.
  */
 final class Signatures {
+    static final String MUST_IMPLEMENT = "must implement ";
+
     private static final Set<Modifier> RELEVANT_MODIFIERS =
             EnumSet.of(Modifier.PUBLIC, Modifier.PROTECTED, Modifier.STATIC, Modifier.FINAL, Modifier.SEALED);
 
@@ -59,10 +61,12 @@ final class Signatures {
         Stream.concat(Stream.of(type.getSuperclass()), type.getInterfaces().stream())
                 .filter(supertype -> supertype.getKind() != TypeKind.NONE)
                 .forEach(supertype -> lines.add("subtype of " + supertype));
-        if (type.getModifiers().contains(Modifier.SEALED)) {
-            lines.add("permits " + sorted(type.getPermittedSubclasses().stream()));
-        } else if (type.getModifiers().contains(Modifier.ABSTRACT)) {
-            lines.add("must implement " + sorted(abstractMethods(type)));
+        if (type.getModifiers().contains(Modifier.ABSTRACT)
+                && !type.getModifiers().contains(Modifier.SEALED)) {
+            lines.add(MUST_IMPLEMENT + sorted(abstractMethods(type)));
+        }
+        if (type.getKind() == ElementKind.RECORD) {
+            lines.add(components(type));
         }
         for (Element member : elements.getAllMembers(type)) {
             if (isVisible(member, elements) && isListedUnder(type, member)) {
@@ -81,10 +85,8 @@ final class Signatures {
 
     private boolean isListedUnder(TypeElement type, Element member) {
         Element owner = member.getEnclosingElement();
-        if (owner.equals(type)) {
-            return !(member instanceof ExecutableElement method) || elements.recordComponentFor(method) == null;
-        }
-        return !publicTypes.contains(owner) && !owner.toString().startsWith("java.");
+        return owner.equals(type)
+                || !publicTypes.contains(owner) && !owner.toString().startsWith("java.");
     }
 
     private Stream<ExecutableElement> abstractMethods(TypeElement type) {
@@ -97,13 +99,13 @@ final class Signatures {
         boolean isAbstractClass =
                 type.getKind() == ElementKind.CLASS && type.getModifiers().contains(Modifier.ABSTRACT);
         String kind = isAbstractClass ? "abstract class" : type.getKind().name().toLowerCase(Locale.ROOT);
-        String declaration = modifiers(type) + typeParameters(type) + kind;
-        if (type.getKind() != ElementKind.RECORD) {
-            return declaration;
-        }
+        return modifiers(type) + typeParameters(type) + kind;
+    }
+
+    private static String components(TypeElement type) {
         return type.getRecordComponents().stream()
                 .map(component -> component.asType() + " " + component.getSimpleName())
-                .collect(joining(", ", declaration + "(", ")"));
+                .collect(joining(", ", "components (", ")"));
     }
 
     private static String signature(ExecutableElement method) {

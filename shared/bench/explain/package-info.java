@@ -1,2 +1,2 @@
-/** Explains a failure. Internal, except for the types that docs/testing.adoc lists. */
+/** Explains a failure. Internal: any release may change it. */
 package bench.explain;

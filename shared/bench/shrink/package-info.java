@@ -1,2 +1,2 @@
-/** Makes a failing run small. Internal, except for the types that docs/testing.adoc lists. */
+/** Makes a failing run small. Internal: any release may change it. */
 package bench.shrink;

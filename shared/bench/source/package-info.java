@@ -1,2 +1,2 @@
-/** Compiles and loads a node. Internal, except for the types that docs/testing.adoc lists. */
+/** Compiles and loads a node. Internal: any release may change it. */
 package bench.source;
