@@ -272,13 +272,14 @@
                 <version>3.6.1</version>
                 <executions>
                     <execution>
-                        <id>add-book-builder</id>
+                        <id>add-sources</id>
                         <goals>
                             <goal>add-source</goal>
                         </goals>
                         <configuration>
                             <sources>
                                 <source>docs</source>
+                                <source>shared/broker/patch</source>
                             </sources>
                         </configuration>
                     </execution>

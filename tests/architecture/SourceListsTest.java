@@ -60,6 +60,17 @@ class SourceListsTest {
         assertEquals(List.of(), others, "the //SOURCES lines in config/parts");
     }
 
+    @Test
+    void theReadmesMapListsEveryFolderOfShared() throws IOException {
+        String readme = Files.readString(Path.of("README.adoc"));
+        try (Stream<Path> folders = Files.list(Path.of("shared"))) {
+            List<Path> missing = folders.filter(Files::isDirectory)
+                    .filter(folder -> !readme.contains("\nshared/" + folder.getFileName() + "/ "))
+                    .toList();
+            assertEquals(List.of(), missing);
+        }
+    }
+
     /** Returns the file and those that it names, directly or indirectly, in sorted order. */
     private static List<Path> sourcesFrom(Path file) throws Exception {
         var sources = new ArrayList<>(List.of(file));
