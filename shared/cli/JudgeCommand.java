@@ -7,7 +7,7 @@ import bench.report.Details;
 import bench.report.Excerpt;
 import bench.report.JudgedHistory;
 import bench.run.Arguments;
-import bench.run.Judge;
+import bench.run.Opinion;
 import bench.run.Limits;
 import bench.run.Opinions;
 import bench.run.Trial;
@@ -130,7 +130,7 @@ final class JudgeCommand extends Verb {
         return result(source, recording, Opinions.of(recording.history(), model, trial), beganNanos);
     }
 
-    private JudgedHistory result(HistorySource source, Recording<?> recording, Judge.Opinion opinion, long beganNanos) {
+    private JudgedHistory result(HistorySource source, Recording<?> recording, Opinion opinion, long beganNanos) {
         var remarked = opinion;
         for (var assumption : recording.assumptions()) {
             remarked = remarked.remarking(assumption);

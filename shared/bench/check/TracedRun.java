@@ -39,6 +39,6 @@ public record TracedRun(Outcome outcome, Trace trace, boolean isFaithful) {
         if (judged.hasNodeFailure() || repeated.hasNodeFailure()) {
             return judged.hasNodeFailure() && repeated.hasNodeFailure();
         }
-        return judged.stats().equals(repeated.stats());
+        return judged.stats().hasSameCounts(repeated.stats());
     }
 }

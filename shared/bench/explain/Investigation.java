@@ -313,7 +313,7 @@ public final class Investigation {
 
     /** How far a failing node gets before it is stopped can depend on the machine, so its counts may differ. */
     private static boolean isAlike(Outcome once, Outcome again, String type) {
-        return again.failsFor(type) && (once.hasNodeFailure() || once.stats().equals(again.stats()));
+        return again.failsFor(type) && (once.hasNodeFailure() || once.stats().hasSameCounts(again.stats()));
     }
 
     /** Returns the same run without client operations. A schedule is valid only with its operations. */

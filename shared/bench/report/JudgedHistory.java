@@ -13,7 +13,7 @@ import bench.explain.graph.Phrases;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Operation;
-import bench.run.Judge;
+import bench.run.Opinion;
 import bench.run.Ruling;
 import bench.workload.JepsenModel;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -71,7 +71,7 @@ public record JudgedHistory(
     }
 
     public static JudgedHistory of(
-            String workload, String file, History<?> history, Judge.Opinion opinion, double wallSeconds) {
+            String workload, String file, History<?> history, Opinion opinion, double wallSeconds) {
         long ops = count(history, Op.Type.INVOKE);
         long ok = count(history, Op.Type.OK);
         long failed = count(history, Op.Type.FAIL);

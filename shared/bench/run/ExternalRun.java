@@ -137,11 +137,11 @@ public final class ExternalRun<A> {
     }
 
     /** Without the final reads, the checker would report every recent write as unseen. */
-    private static Judge.Opinion cutShort(String reason, Judge.Opinion opinion) {
-        return new Judge.Opinion(opinion.findings(), List.of(Anomaly.fails(Outcome.NODE_FAILURE, 1, reason)), null);
+    private static Opinion cutShort(String reason, Opinion opinion) {
+        return new Opinion(opinion.findings(), List.of(Anomaly.fails(Outcome.NODE_FAILURE, 1, reason)), null);
     }
 
-    private static Outcome outcome(long seed, History<?> history, Judge.Opinion opinion) {
+    private static Outcome outcome(long seed, History<?> history, Opinion opinion) {
         var counts = new OperationCounts(history);
         var stats = new Outcome.Stats(counts.invocations(), counts.successes(), 0, 0, 0, counts.waitedNanos());
         return new Outcome(seed, history, opinion, stats, List.of());

@@ -9,7 +9,6 @@ import bench.checker.Symptom;
 import bench.checker.Tally;
 import bench.history.History;
 import bench.history.Op;
-import bench.run.Judge.Opinion;
 import bench.steps.Violation;
 import bench.task.Task;
 import bench.task.TaskWorkload;
@@ -126,7 +125,7 @@ public final class Opinions {
                 traffic.servers(),
                 traffic.busiest(run.engine().nodeIds()),
                 counts.waitedNanos(),
-                new ServerMessages(traffic));
+                traffic.serversByType(), traffic.serverBytes(), traffic.peers());
     }
 
     private Opinion opinion() {

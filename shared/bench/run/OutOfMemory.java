@@ -44,7 +44,7 @@ public final class OutOfMemory {
                 + " MB). Check whether the nodes' state or messages grow without bound. If not, use a smaller run, or"
                 + " allow more memory with JAVA_TOOL_OPTIONS=-Xmx8g";
         Anomaly anomaly = new Symptom.FullHeap().fails(Outcome.NODE_FAILURE, text);
-        var opinion = new Judge.Opinion(findings, List.of(anomaly), findings.vacuous());
+        var opinion = new Opinion(findings, List.of(anomaly), findings.vacuous());
         return Optional.of(new Outcome(seed, history, opinion, new Outcome.Stats(0, 0, 0, 0, 0, 0), List.of()));
     }
 }

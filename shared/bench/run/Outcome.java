@@ -22,7 +22,7 @@ import sim.fault.FaultSchedule;
 public record Outcome(
         long seed,
         History<?> history,
-        Judge.Opinion opinion,
+        Opinion opinion,
         Stats stats,
         List<String> log,
         Optional<Trace> trace,
@@ -33,13 +33,13 @@ public record Outcome(
     public static final String BUSY_MACHINE = "busy machine";
 
     /** A run without a trace. */
-    public Outcome(long seed, History<?> history, Judge.Opinion opinion, Stats stats, List<String> log) {
+    public Outcome(long seed, History<?> history, Opinion opinion, Stats stats, List<String> log) {
         this(seed, history, opinion, stats, log, Optional.empty(), FaultSchedule.EMPTY);
     }
 
     /** Returns the outcome of a scripted cluster, which has no history and no checker. */
     public static Outcome withoutWorkload(long seed, List<Anomaly> anomalies, List<String> log) {
-        var opinion = new Judge.Opinion(Findings.of(anomalies, null), anomalies, null);
+        var opinion = new Opinion(Findings.of(anomalies, null), anomalies, null);
         return new Outcome(seed, new History<>(List.of()), opinion, new Stats(0, 0, 0, 0, 0, 0), log);
     }
 
@@ -50,6 +50,8 @@ public record Outcome(
      * @param serverMessages those of {@code allMessages} that no client sent or got
      * @param busiestNodeMessages those of {@code serverMessages} that one node sent or got: the one that has most
      * @param waitedNanos how long clients waited for all {@code oks} together
+     * @param serverBytes the total size of {@code serverMessages} as lines of JSON
+     * @param peerMessages those of {@code serverMessages} that went from one node to another
      */
     public record Stats(
             long invocations,
@@ -58,8 +60,10 @@ public record Outcome(
             long serverMessages,
             long busiestNodeMessages,
             long waitedNanos,
-            Map<String, Long> serverMessagesByType) {
-        /** The counts of a run whose message types are not known. */
+            Map<String, Long> serverMessagesByType,
+ long serverBytes,
+ long peerMessages) {
+        /** The counts of a run whose messages the judge did not carry. */
         public Stats(
                 long invocations,
                 long oks,
@@ -67,17 +71,16 @@ public record Outcome(
                 long serverMessages,
                 long busiestNodeMessages,
                 long waitedNanos) {
-            this(invocations, oks, allMessages, serverMessages, busiestNodeMessages, waitedNanos, Map.of());
+            this(invocations, oks, allMessages, serverMessages, busiestNodeMessages, waitedNanos, Map.of(), 0, 0);
         }
 
-        /** Returns the total size of the server messages as lines of JSON, or 0 if the judge did not carry them. */
-        public long serverBytes() {
-            return serverMessagesByType instanceof ServerMessages counted ? counted.bytes() : 0;
+        /** Whether two runs have the same counts. A repeated run may still word its messages differently. */
+        public boolean hasSameCounts(Stats other) {
+            return withoutBytes().equals(other.withoutBytes());
         }
 
-        /** Returns how many server messages went from one node to another, or 0 if the judge did not carry them. */
-        public long peerMessages() {
-            return serverMessagesByType instanceof ServerMessages counted ? counted.betweenPeers() : 0;
+        private Stats withoutBytes() {
+            return new Stats(invocations, oks, allMessages, serverMessages, busiestNodeMessages, waitedNanos, serverMessagesByType, 0, peerMessages);
         }
     }
 
@@ -132,7 +135,7 @@ public record Outcome(
 
     /** Returns this run with {@code kept} as its only anomalies. */
     public Outcome withOnly(List<Anomaly> kept) {
-        var narrowed = new Judge.Opinion(opinion.findings(), kept, opinion.vacuous(), opinion.remarks());
+        var narrowed = new Opinion(opinion.findings(), kept, opinion.vacuous(), opinion.remarks());
         return new Outcome(seed, history, narrowed, stats, log, trace, faults);
     }
 
@@ -145,13 +148,13 @@ public record Outcome(
                 .filter(remark ->
                         StepRule.isNotAppliedRemark(remark) && (violation().isPresent() || verdict() == Verdict.FAIL))
                 .toList();
-        var bare = new Judge.Opinion(opinion.findings(), opinion.anomalies(), null, kept);
+        var bare = new Opinion(opinion.findings(), opinion.anomalies(), null, kept);
         return new Outcome(seed, history, bare, stats, log, trace, faults);
     }
 
     /** Returns this run as one that proves nothing, for this reason. */
     public Outcome vacuous(String reason) {
-        var doubted = new Judge.Opinion(opinion.findings(), opinion.anomalies(), reason, opinion.remarks());
+        var doubted = new Opinion(opinion.findings(), opinion.anomalies(), reason, opinion.remarks());
         return new Outcome(seed, history, doubted, stats, log, trace, faults);
     }
 

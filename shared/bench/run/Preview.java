@@ -68,7 +68,7 @@ public record Preview(Outcome outcome, long originNanos, long setUpNanos, long e
                         run.violation().map(Violation::asAnomaly).map(Anomaly::strict).stream(),
                         run.malformed().stream())
                 .toList();
-        var opinion = new Judge.Opinion(
+        var opinion = new Opinion(
                 Findings.of(anomalies, null),
                 anomalies,
                 null,

@@ -144,7 +144,7 @@ public final class Simulation {
     /** What no two runs of a seed may differ in. Traffic is more than a history shows, and verdicts depend on it. */
     private static Optional<String> difference(Outcome one, Outcome other) {
         if (!one.history().equals(other.history())) return Optional.of("histories");
-        return one.stats().equals(other.stats()) ? Optional.empty() : Optional.of("numbers of messages");
+        return one.stats().hasSameCounts(other.stats()) ? Optional.empty() : Optional.of("numbers of messages");
     }
 
     /** {@code outcome}, and a note of what is wrong with the source by its looks, if anything is. */

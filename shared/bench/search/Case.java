@@ -1,7 +1,7 @@
 package bench.search;
 
 import bench.run.Failure;
-import bench.run.Judge.Opinion;
+import bench.run.Opinion;
 import bench.run.Outcome;
 import bench.run.Schedule;
 import bench.run.Simulation;

@@ -6,7 +6,7 @@ import bench.explain.graph.Phrases;
 import bench.history.Op;
 import bench.process.Children;
 import bench.run.ExternalRun;
-import bench.run.Judge.Opinion;
+import bench.run.Opinion;
 import bench.run.Outcome;
 import bench.run.Trial;
 import bench.run.Verdict;

@@ -14,7 +14,7 @@ import bench.plan.RunKind;
 import bench.plan.SeedChoice;
 import bench.report.CheckSummary;
 import bench.report.CheckSummary.AnomalyTotal;
-import bench.run.Judge;
+import bench.run.Opinion;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.ProcessNotes;
@@ -68,7 +68,7 @@ class BusyMachineTest {
                     .toList();
             String vacuous = script.contains("no reads") ? "no reads" : null;
             int operations = script.contains("late init") ? 0 : 1;
-            var opinion = new Judge.Opinion(Findings.of(found, vacuous), found, vacuous);
+            var opinion = new Opinion(Findings.of(found, vacuous), found, vacuous);
             var stats = new Outcome.Stats(operations, operations, 9, 9, 9, 9_000_000);
             return Optional.of(new Outcome(seed, new History<>(List.of()), opinion, stats, List.of()));
         }
@@ -112,7 +112,7 @@ class BusyMachineTest {
     void noLoadExcusesAFloodFarOverTheLimit() {
         Trial trial = Target.named("3d").trials(List.of()).getFirst();
         List<Anomaly> found = List.of(Anomaly.fails(Limits.TOO_MANY_MESSAGES, 1, ""));
-        var opinion = new Judge.Opinion(Findings.of(found, null), found, null);
+        var opinion = new Opinion(Findings.of(found, null), found, null);
         var stats = new Outcome.Stats(1, 1, 300, 300, 300, 9_000_000);
         var outcome = new Outcome(1, new History<>(List.of()), opinion, stats, List.of());
         Optional<Load> load = Optional.of(new Load(3, Duration.ZERO, false));

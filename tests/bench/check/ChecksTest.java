@@ -15,7 +15,7 @@ import bench.plan.RunKind;
 import bench.plan.SeedChoice;
 import bench.report.CheckSummary;
 import bench.report.CheckSummary.AnomalyTotal;
-import bench.run.Judge;
+import bench.run.Opinion;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Trial;
@@ -55,7 +55,7 @@ class ChecksTest {
             default -> List.of();
         };
         String vacuous = kind == 'V' ? "no reads" : null;
-        var opinion = new Judge.Opinion(Findings.of(anomalies, vacuous), anomalies, vacuous);
+        var opinion = new Opinion(Findings.of(anomalies, vacuous), anomalies, vacuous);
         return new Outcome(seed, new History<>(List.of()), opinion, new Outcome.Stats(1, 1, 0, 0, 0, 0), List.of());
     }
 

@@ -11,7 +11,7 @@ import bench.checker.Symptom;
 import bench.history.History;
 import bench.plan.Phase;
 import bench.plan.SeedChoice;
-import bench.run.Judge;
+import bench.run.Opinion;
 import bench.run.Limits;
 import bench.run.MessageBudget;
 import bench.run.OperationCounts;
@@ -78,7 +78,7 @@ class EarlyVerdictTest {
             } else if (length == 40 && isEndless) {
                 found = List.of(new Symptom.Flood().fails(Outcome.NODE_FAILURE, "n0 floods the network"));
             }
-            var opinion = new Judge.Opinion(Findings.of(found, null), found, null);
+            var opinion = new Opinion(Findings.of(found, null), found, null);
             var stats = new Outcome.Stats(1, 0, 0, 0, 0, 0);
             return Optional.of(new Outcome(seed, new History<>(List.of()), opinion, stats, List.of()));
         };

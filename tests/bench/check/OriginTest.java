@@ -9,7 +9,7 @@ import bench.history.History;
 import bench.plan.SeedChoice;
 import bench.report.RunOrigin;
 import bench.report.Table;
-import bench.run.Judge;
+import bench.run.Opinion;
 import bench.run.OperationCounts;
 import bench.run.Outcome;
 import bench.run.Strictness;
@@ -36,7 +36,7 @@ class OriginTest {
     private static CheckResult finding(Anomaly anomaly, long seed, String stage, String options) {
         Runner runner = (_, made, _) -> {
             List<Anomaly> found = made == seed ? List.of(anomaly) : List.of();
-            var opinion = new Judge.Opinion(Findings.of(found, null), found, null);
+            var opinion = new Opinion(Findings.of(found, null), found, null);
             var stats = new Outcome.Stats(1, 1, 0, 0, 0, 0);
             return Optional.of(new Outcome(made, new History<>(List.of()), opinion, stats, List.of()));
         };
