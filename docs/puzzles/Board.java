@@ -9,7 +9,6 @@ import bench.source.SourceProblem;
 import bench.steps.StepRule;
 import bench.task.Rule;
 import bench.task.Task;
-import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Workload;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ final class Board {
                 .options();
         int clients = Math.max(setup.nodeCount, setup.callers.size() + setup.finalReaders.size());
         options = official.scaledTo(setup.nodeCount, clients, official.rate(), official.timeLimit());
-        workload = TaskWorkload.withoutTask(Stage.workloadOf(puzzle.stage));
+        workload = Stage.workloadOf(puzzle.stage).workload();
 
         task = Stages.task(puzzle.stage);
         rules.addAll(puzzle.rulesIn(task));

@@ -6,7 +6,6 @@ import bench.check.SimulatedRunner;
 import bench.check.TracedRun;
 import bench.checker.Anomaly;
 import bench.source.SourceProblem;
-import bench.task.TaskWorkload;
 import java.util.List;
 import java.util.Optional;
 import sim.event.Event;
@@ -35,7 +34,7 @@ final class UncaughtExceptions {
     }
 
     private static boolean isSuspect(Run run) {
-        return TaskWorkload.taskOf(run.trial().workload()).isEmpty()
+        return run.trial().task().isEmpty()
                 && run.outcome().anomalies().stream().map(Anomaly::type).anyMatch(EXCEPTION::equals);
     }
 

@@ -15,6 +15,7 @@ import bench.plan.StressRuns;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Stage;
+import bench.run.StageWorkload;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.run.Trial;
@@ -22,7 +23,6 @@ import bench.source.CompiledNode;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.UserError;
-import bench.task.TaskWorkload;
 import bench.workload.MachineWorkload;
 import bench.workload.Turn;
 import bench.workload.Workload;
@@ -84,6 +84,11 @@ public final class WorkloadCheck {
         }
     }
 
+    /** As {@link #of(Class, Workload)}, but the rules of a stage's task judge each run. */
+    public static WorkloadCheck of(Class<? extends Node> node, StageWorkload posed) {
+        return of(node, posed.workload()).posedAs(posed);
+    }
+
     /** Returns a check that sends the generator's requests, and requires linearizable replies. */
     public static <Q> WorkloadCheck of(
             Class<? extends Node> node, StateMachine<?, Q> machine, Function<Turn, ? extends Q> generator) {
@@ -102,6 +107,15 @@ public final class WorkloadCheck {
             throw new IllegalArgumentException(
                     e.getMessage() + ". The test runs in " + Path.of("").toAbsolutePath());
         }
+    }
+
+    /** As {@link #of(Path, Workload)}, but the rules of a stage's task judge each run. */
+    public static WorkloadCheck of(Path file, StageWorkload posed) {
+        return of(file, posed.workload()).posedAs(posed);
+    }
+
+    private WorkloadCheck posedAs(StageWorkload posed) {
+        return withTrials(trial -> trial.with(posed.task(), posed.isAudited()), runs.mode());
     }
 
     private static WorkloadCheck of(NodeSource source, Workload<?> workload) {
@@ -154,20 +168,29 @@ public final class WorkloadCheck {
             return List.of(firstTrial().with(Arguments.parse("", options)));
         }
         try {
-            boolean hasOwnWorkload =
-                    TaskWorkload.taskOf(firstTrial().workload()).isEmpty();
+
             boolean hasOwnLimits = !firstTrial()
                     .limits()
                     .equals(runs.target().trials(runs.options()).getFirst().limits());
             return runs.target().trials(Arguments.normalised(options)).stream()
-                    .map(official -> firstTrial()
-                            .with((hasOwnWorkload ? firstTrial() : official).workload())
+                    .map(official -> withTaskOf(official)
                             .with(official.options())
                             .with((hasOwnLimits ? firstTrial() : official).limits()))
                     .toList();
         } catch (UserError e) {
             throw new IllegalArgumentException(e.getMessage());
         }
+    }
+
+    /** Options can turn the audit on, or end the task. A test that has its own workload keeps it. */
+    private Trial withTaskOf(Trial official) {
+        if (firstTrial().task().isEmpty()) {
+            return firstTrial();
+        }
+        Trial plain = firstTrial().with(official.workload());
+        return official.task()
+                .map(task -> plain.with(task, official.isAudited()))
+                .orElse(plain);
     }
 
     private Trial firstTrial() {

@@ -78,7 +78,7 @@ final class BenchStageCommand implements Callable<Integer> {
         var stage = Target.named(id)
                 .stage()
                 .orElseThrow(() -> new UserError(id + " does not belong to a stage. Name a stage, such as 5c."));
-        if (longLog && !(stage.runs().getFirst().with(List.of()).workload() instanceof KafkaWorkload))
+        if (longLog && !(stage.workload() instanceof KafkaWorkload))
             throw new UserError("--long-log needs a stage that keeps logs, such as 5c; " + id + " keeps none");
         if (longLog && !programs.isEmpty())
             throw new UserError("--long-log measures only the stage's solution. Remove " + programs.getFirst());

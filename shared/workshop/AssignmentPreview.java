@@ -46,10 +46,10 @@ public record AssignmentPreview(Path course, Catalog catalog, Verifier verifier,
 
     /** A learner can hand in a design of any stage that has the same protocol. */
     private List<Entrant> designs(Stage stage) throws SourceProblem {
-        String workload = Stage.workloadOf(stage.id()).name();
+        String workload = stage.workload().name();
         var designs = new ArrayList<Entrant>();
         for (Stage other : Stage.ALL) {
-            if (Stage.workloadOf(other.id()).name().equals(workload)) {
+            if (other.workload().name().equals(workload)) {
                 designs.addAll(Entrant.of(other, course));
             }
         }

@@ -12,7 +12,6 @@ import bench.run.ProcessRun;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +72,7 @@ class CarryingOnTest {
     private static Outcome run(Supplier<? extends Node> nodes, long seed) {
         var options = Arguments.parse(
                 "--node-count 3 --rate 20 --time-limit 5 --nemesis partition --nemesis-interval 0.5", List.of());
-        return Simulation.run(nodes, new Maximum(), new Trial(options, Limits.NONE), seed);
+        return new Simulation(nodes, new Trial(new Maximum(), options, Limits.NONE), seed).run();
     }
 
     @Test
@@ -108,10 +107,7 @@ class CarryingOnTest {
     private static Outcome run(Path python) {
         var options = Arguments.parse("-w unique-ids --node-count 2 --rate 200 --time-limit 0.2", List.of());
         return ProcessRun.run(
-                List.of("python3", python.toAbsolutePath().toString()),
-                Workloads.named("unique-ids"),
-                new Trial(options, Limits.NONE),
-                1);
+                List.of("python3", python.toAbsolutePath().toString()), new Trial(options, Limits.NONE), 1);
     }
 
     private static boolean isThere(String program) {

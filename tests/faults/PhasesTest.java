@@ -12,6 +12,7 @@ import node.Node;
 import node.Request;
 import org.junit.jupiter.api.Test;
 import sim.event.Event;
+import sim.event.Recorder;
 import sim.event.Trace;
 import testing.Runs;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +32,7 @@ class PhasesTest {
         }
     }
 
-    private static Outcome run(Supplier<Node> nodes, String arguments, Trace trace) {
+    private static Outcome run(Supplier<Node> nodes, String arguments, Recorder trace) {
         return Runs.simulate(nodes, Runs.trial("-w echo " + arguments), 1, trace);
     }
 
@@ -58,7 +59,7 @@ class PhasesTest {
         var outcome = run(
                 () -> new Echoing(Duration.ofMillis(4_800)),
                 "--node-count 1 --concurrency 20 --rate 100 --time-limit 60 --faults slow",
-                null);
+                Recorder.NONE);
         assertTrue(outcome.stats().oks() < outcome.stats().invocations(), "no client had gone");
         assertEquals(List.of(), Runs.anomalies(outcome, "late answer"));
     }
@@ -72,7 +73,7 @@ class PhasesTest {
                 if (lives.incrementAndGet() > 1) whenInitialised(() -> sleep(Duration.ofSeconds(16)));
             }
         };
-        var outcome = run(nodes, "--node-count 1 --rate 1 --time-limit 60 --faults crash", null);
+        var outcome = run(nodes, "--node-count 1 --rate 1 --time-limit 60 --faults crash", Recorder.NONE);
         assertTrue(lives.get() > 1, "no crash");
         assertEquals(1, Runs.anomalies(outcome, "late answer").size());
     }

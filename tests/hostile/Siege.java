@@ -24,6 +24,7 @@ import node.Loop;
 import node.Message;
 import node.Node;
 import sim.event.Event;
+import sim.event.Recorder;
 import sim.event.Trace;
 
 /**
@@ -72,7 +73,7 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
     /** @param lines how many hostile ones each node gets */
     static Siege of(Stage stage, Path file, HostileLines hostile, int lines) {
         var run = new Run(stage, file, hostile, lines);
-        return run.run(run.trial.workload(), null);
+        return run.run(run.trial.workload(), Recorder.NONE);
     }
 
     private static final class Run {
@@ -95,12 +96,14 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
             this.linesPerOperation = (int) Math.ceil(lines / (operations / 2)); // all come in the first half
         }
 
-        <A> Siege run(Workload<A> workload, Trace trace) {
+        <A> Siege run(Workload<A> workload, Recorder recorder) {
             Supplier<Node> settling = () -> {
                 nodes.add(source.get());
                 return nodes.getLast();
             };
-            var outcome = Simulation.run(settling, new Besieged<>(workload, this::attack), trial, 1, trace);
+            var outcome = new Simulation(settling, trial.with(new Besieged<>(workload, this::attack)), 1)
+                    .recordedBy(recorder)
+                    .run();
             if (left > 0) throw new AssertionError(left + " lines were left over");
             return new Siege(outcome, nodes, List.of(), delivered, escaped);
         }

@@ -8,7 +8,6 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -41,6 +40,6 @@ final class ScriptedNode {
 
     static Outcome run(Nodes nodes, String options, long seed) {
         var trial = new Trial(Arguments.parse("-w echo --time-limit 1 --rate 50 " + options, List.of()), Limits.NONE);
-        return Simulation.run(nodes, Workloads.named("echo"), trial, seed);
+        return new Simulation(nodes, trial, seed).run();
     }
 }

@@ -14,7 +14,6 @@ import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -37,7 +36,7 @@ class SimulationTest {
         try {
             var options = Arguments.parse(arguments, List.of());
             var nodes = NodeSource.read(Path.of("challenges", stage + ".java")).load();
-            return Simulation.run(nodes, Workloads.named(options.workload()), new Trial(options, Limits.NONE), seed);
+            return new Simulation(nodes, new Trial(options, Limits.NONE), seed).run();
         } catch (SourceProblem e) {
             throw new IllegalStateException(e);
         }
@@ -82,7 +81,7 @@ class SimulationTest {
             }
         };
         var options = Arguments.parse("-w echo --node-count 1 --time-limit 5", List.of());
-        var outcome = Simulation.run(curious, Workloads.named("echo"), new Trial(options, Limits.NONE), 1);
+        var outcome = new Simulation(curious, new Trial(options, Limits.NONE), 1).run();
         assertEquals(Set.of(RpcError.TIMEOUT), errors);
         assertEquals(2 + 3 * outcome.stats().invocations(), outcome.stats().allMessages());
     }

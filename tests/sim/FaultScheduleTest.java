@@ -119,11 +119,11 @@ class FaultScheduleTest {
                 "--node-count 3 --rate 50 --time-limit 3",
                 List.of("-w", needsService ? "g-counter" : "broadcast", "--faults", fault.word()));
         var trial = new Trial(options, Limits.NONE);
-        Outcome random = Simulation.run(nodes, trial.workload(), trial, 1);
+        Outcome random = new Simulation(nodes, trial, 1).run();
         assertFalse(random.faults().entries().isEmpty());
 
         Trial scheduled = trial.with(options.struckBy(false, Set.of())).with(random.faults());
-        Outcome replayed = Simulation.run(nodes, trial.workload(), scheduled, 1);
+        Outcome replayed = new Simulation(nodes, scheduled, 1).run();
         assertEquals(random.history(), replayed.history());
         assertEquals(random.stats(), replayed.stats());
     }

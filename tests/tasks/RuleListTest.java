@@ -22,7 +22,6 @@ import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.task.Rule;
-import bench.task.TaskWorkload;
 import cli.Check;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,10 +66,7 @@ class RuleListTest {
                 boolean hasOneKindOfRun = batch.phase() == Phase.SMALL_RUNS;
                 for (long seed : hasOneKindOfRun ? Matrix.named(batch.seeds(), ".") : batch.seeds()) {
                     Trial trial = batch.series().trial(seed);
-                    assertEquals(
-                            Optional.of(Stages.task(stage)),
-                            TaskWorkload.taskOf(trial.workload()),
-                            batch.phase() + " " + seed);
+                    assertEquals(Optional.of(Stages.task(stage)), trial.task(), batch.phase() + " " + seed);
                 }
             }
         }

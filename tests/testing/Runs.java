@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import node.Node;
 import sim.event.Event;
-import sim.event.Trace;
+import sim.event.Recorder;
 
 /** Single simulated runs, for tests that look at an outcome instead of a whole check. */
 public final class Runs {
@@ -35,11 +35,11 @@ public final class Runs {
     }
 
     public static Outcome simulate(Supplier<Node> nodes, Trial trial, long seed) {
-        return Simulation.run(nodes, trial.workload(), trial, seed);
+        return new Simulation(nodes, trial, seed).run();
     }
 
-    public static Outcome simulate(Supplier<Node> nodes, Trial trial, long seed, Trace trace) {
-        return Simulation.run(nodes, trial.workload(), trial, seed, trace);
+    public static Outcome simulate(Supplier<Node> nodes, Trial trial, long seed, Recorder recorder) {
+        return new Simulation(nodes, trial, seed).recordedBy(recorder).run();
     }
 
     /** Parses options such as {@code -w echo --rate 5}. The trial has no limits. */

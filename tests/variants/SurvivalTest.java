@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sim.event.Event;
+import sim.event.Recorder;
 import sim.event.Trace;
 import sim.fault.Fault;
 import sim.service.Services;
@@ -80,7 +81,7 @@ final class SurvivalTest {
     /** Tries seeds until the fault strikes. Fails the test if a run fails, and returns false if all are vacuous. */
     private static boolean passesWhenStruck(Nodes nodes, Trial trial) {
         for (long seed = 1; seed <= MAX_SEEDS; seed++) {
-            if (runWithoutFailure(nodes, trial, seed, null).verdict() == Verdict.PASS) {
+            if (runWithoutFailure(nodes, trial, seed, Recorder.NONE).verdict() == Verdict.PASS) {
                 return true;
             }
         }
@@ -118,7 +119,7 @@ final class SurvivalTest {
         return id.matches("n\\d+");
     }
 
-    private static Outcome runWithoutFailure(Nodes nodes, Trial trial, long seed, Trace trace) {
+    private static Outcome runWithoutFailure(Nodes nodes, Trial trial, long seed, Recorder trace) {
         Options options = trial.options();
         Outcome outcome = Runs.simulate(nodes, trial, seed, trace);
         assertNotEquals(

@@ -47,7 +47,7 @@ public record ProcessRunner(
 
     /** Returns a runner for measurements. It makes one run at a time, and records no trace. */
     public static Runner untraced(List<String> command) {
-        return (trial, seed, _) -> Optional.of(ProcessRun.untraced(command, trial.workload(), trial, seed));
+        return (trial, seed, _) -> Optional.of(ProcessRun.untraced(command, trial, seed));
     }
 
     @Override
@@ -90,10 +90,7 @@ public record ProcessRunner(
 
     private Optional<Outcome> run(Trial trial, long seed, WireListener listener, Optional<DoubleSupplier> waitFactor) {
         return OutOfMemory.guard(
-                seed,
-                trial.workload(),
-                trial,
-                () -> ProcessRun.unlessInterrupted(command, trial.workload(), trial, seed, listener, waitFactor));
+                seed, trial, () -> ProcessRun.unlessInterrupted(command, trial, seed, listener, waitFactor));
     }
 
     /** The clients send nothing but {@code init} until every node has replied to it. */

@@ -72,7 +72,7 @@ public record Replay(Trial trial, Preview run, Trace trace) {
     private static Replay run(
             Nodes nodes, Trial trial, long seed, Trace trace, Duration deadline, LongPredicate isDone) {
         LongPredicate stopsAt = isDone.or(_ -> trace.events().size() >= MAX_EVENTS);
-        return new Replay(trial, Preview.run(nodes, trial.workload(), trial, seed, trace, deadline, stopsAt), trace);
+        return new Replay(trial, Preview.run(nodes, trial, seed, trace, deadline, stopsAt), trace);
     }
 
     /** Returns the outcome without the anomalies that only say that the run was short. */

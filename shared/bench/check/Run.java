@@ -10,7 +10,6 @@ import bench.run.RunOptions;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.support.Repository;
-import bench.task.TaskWorkload;
 import bench.workload.AdministeredWorkload;
 import bench.workload.MachineWorkload;
 import bench.workload.Workload;
@@ -56,9 +55,9 @@ public record Run(
 
     /** No other seed can vouch for such a run. A state machine's violation is harder to decide than a correct run. */
     public boolean isUndecided() {
-        Workload<?> workload = TaskWorkload.withoutTask(trial.workload());
+        Workload<?> workload = trial.workload();
         Workload<?> judged = workload instanceof AdministeredWorkload<?> administered ? administered.base() : workload;
-        boolean hasUnjudgedRule = TaskWorkload.taskOf(trial.workload()).isPresent()
+        boolean hasUnjudgedRule = trial.task().isPresent()
                 && outcome.anomalies().stream().map(Anomaly::type).anyMatch(AnomalyTrait.UNDECIDED::appliesTo);
         return wasCrowdedOut()
                 || hasUnjudgedRule

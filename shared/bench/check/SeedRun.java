@@ -17,7 +17,6 @@ import bench.run.RunOptions;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.task.TaskWorkload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -141,8 +140,7 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
     /** What the source looks like proves nothing about a node, so it never fails a stage. */
     private boolean isNoteOnSource(Anomaly anomaly, Trial trial) {
         return AnomalyTrait.FOUND_IN_SOURCE.appliesTo(anomaly.type())
-                && (request.stage().isPresent()
-                        || TaskWorkload.taskOf(trial.workload()).isPresent());
+                && (request.stage().isPresent() || trial.task().isPresent());
     }
 
     /** A request for exactly its trials wants their figures, and a kind of run that ignores the limits must go on. */

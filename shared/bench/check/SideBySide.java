@@ -3,7 +3,6 @@ package bench.check;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.util.List;
-import java.util.SplittableRandom;
 
 /**
  * Estimates how many runs of processes a machine can make at the same time. Such a run mostly waits, so one core can
@@ -39,10 +38,7 @@ public final class SideBySide {
      * A run without that wait is all start-up and load, which would only crowd the others, so then none fits.
      */
     public static int smallRuns(List<Trial> trials, int cores) {
-        Trial first = trials.getFirst();
-        if (!first.workload()
-                .generator(first.options(), new SplittableRandom(0))
-                .needsQuietPeriod()) {
+        if (!trials.getFirst().hasQuietPeriod()) {
             return 0;
         }
         return Math.clamp(

@@ -2,6 +2,7 @@ package bench.check;
 
 import bench.run.MessageBudget;
 import bench.run.Outcome;
+import bench.run.Simulation;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.Nodes;
@@ -20,7 +21,10 @@ public record SimulatedRunner(NodeSource source, Nodes nodes) implements Runner 
     }
 
     private Optional<Outcome> simulate(Trial trial, long seed, boolean inspectsNode, MessageBudget budget) {
-        return Optional.of(inspectsNode ? budget.runTwice(nodes, trial, seed) : budget.run(nodes, trial, seed, null));
+        return Optional.of(
+                inspectsNode
+                        ? Simulation.runTwice(nodes, trial, seed, budget)
+                        : new Simulation(nodes, trial, seed).within(budget).run());
     }
 
     @Override

@@ -9,7 +9,6 @@ import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.Spelling;
 import bench.support.UserError;
-import bench.task.TaskWorkload;
 import bench.workload.Options;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -144,7 +143,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
 
     /** Whether the stage's task still judges the runs under these options. */
     public boolean hasTask(List<String> given) {
-        return TaskWorkload.taskOf(trials(given).getFirst().workload()).isPresent();
+        return trials(given).getFirst().task().isPresent();
     }
 
     /** Options that ask for another model, or for less availability, leave the verdict to the workload's checker. */
@@ -157,7 +156,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         return Stages.find(stage.id())
                 .map(StageDefinition::task)
                 .filter(_ -> keepsGuarantees)
-                .map(task -> trial.with(new TaskWorkload<>(trial.workload(), task, !official.contains(asked))))
+                .map(task -> trial.with(task, !official.contains(asked)))
                 .orElse(trial);
     }
 

@@ -23,8 +23,10 @@ public record TracedRun(Outcome outcome, Trace trace, boolean isFaithful) {
     }
 
     private static TracedRun repeat(Supplier<Node> nodes, Run judged, Trace trace) {
-        Outcome repeated = MessageBudget.toRepeat(judged.trial(), judged.outcome())
-                .run(nodes, judged.trial(), judged.seed(), trace);
+        Outcome repeated = new Simulation(nodes, judged.trial(), judged.seed())
+                .within(MessageBudget.toRepeat(judged.trial(), judged.outcome()))
+                .recordedBy(trace)
+                .run();
         // Only the judged run has the anomalies that come from the source, or from comparing two runs.
         if (isSameRun(judged.outcome(), repeated)) {
             return new TracedRun(repeated.withOnly(judged.outcome().anomalies()), trace, true);

@@ -1,6 +1,5 @@
 package bench.debug;
 
-import bench.task.TaskWorkload;
 import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.io.IOException;
@@ -47,7 +46,6 @@ final class RecordStreams {
         protected Object replaceObject(Object value) throws IOException {
             return switch (value) {
                 case Serializable _ -> value;
-                case TaskWorkload<?> posed -> RecordProxy.of(posed);
                 case Workload<?> workload -> new WorkloadProxy(workload.name());
                 case Record record -> RecordProxy.of(record);
                 case Optional<?> optional -> new OptionalProxy(optional.orElse(null));

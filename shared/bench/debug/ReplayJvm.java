@@ -35,7 +35,7 @@ public final class ReplayJvm {
         Request request = RecordStreams.read(Request.class, System.in);
         Nodes nodes = new NodeSource(Path.of(request.file()), request.source()).loadUntried(request.classes());
         Trial trial = request.trial();
-        out.println(describe(Simulation.run(nodes, trial.workload(), trial, request.seed())));
+        out.println(describe(new Simulation(nodes, trial, request.seed()).run()));
         System.exit(0);
     }
 

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import node.Node;
+import sim.event.Recorder;
 import sim.event.Trace;
 
 /**
@@ -170,7 +171,7 @@ public final class Investigation {
     /** Whatever harm came later, the first broken rule is the place to look. A strict run ends there. */
     private Failure upToBrokenRule(Failure failure) {
         var strict = failure.trial().strict();
-        Outcome outcome = replays.run(strict, failure.seed(), null);
+        Outcome outcome = replays.run(strict, failure.seed(), Recorder.NONE);
         if (outcome.violation().isEmpty()) {
             throw new Unrepeatable();
         }
@@ -199,7 +200,7 @@ public final class Investigation {
         if (!failure.outcome().history().ops().isEmpty()) {
             return failure;
         }
-        var again = replays.run(failure.trial(), failure.seed(), null);
+        var again = replays.run(failure.trial(), failure.seed(), Recorder.NONE);
         var type = failure.outcome().gravest().type();
         if (!isAlike(failure.outcome(), again, type)) {
             throw new Unrepeatable();

@@ -57,8 +57,8 @@ public final class Omission {
     private static Optional<String> withoutStage(PlanRequest request) {
         String workload = request.trials().getFirst().workload().name();
         List<String> stages = Stage.ALL.stream()
+                .filter(stage -> stage.workload().name().equals(workload))
                 .map(Stage::id)
-                .filter(id -> Stage.workloadOf(id).name().equals(workload))
                 .toList();
         if (stages.isEmpty()) {
             return Optional.empty();

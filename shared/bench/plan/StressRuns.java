@@ -8,7 +8,6 @@ import bench.run.StageRuns;
 import bench.run.Stress;
 import bench.run.StressStyle;
 import bench.run.Trial;
-import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import java.time.Duration;
@@ -74,7 +73,7 @@ public final class StressRuns {
 
     /** @param official the last official run, with the given options applied */
     StressRuns(PlanRequest request, RunOptions given, Trial official) {
-        this.base = official.with(TaskWorkload.audited(official.workload()));
+        this.base = official.audited();
         this.given = given;
         this.backend = request.isSimulated() ? Backend.SIMULATOR : Backend.PROCESSES;
         this.allowed = allowedFaults(request.stage()).stream()

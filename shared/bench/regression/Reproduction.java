@@ -45,7 +45,9 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
         return verify(nodes, inWholeMillis(exact), shrunk.seed(), anomaly)
                 .or(() -> verify(nodes, exact, shrunk.seed(), anomaly))
                 .map(found -> found.simplified(nodes, Reproduction::withoutStrictness))
-                .map(found -> found.simplified(nodes, Reproduction::withStaleReads));
+                // The shrinker makes the stores current where it can, but a test is shorter with their normal
+                // behaviour.
+                .map(found -> found.simplified(nodes, Trial::withStaleStores));
     }
 
     /** Returns the whole run as its seed and options, if it fails again. */
@@ -59,7 +61,7 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
 
     /** Makes the run again. */
     Failure asFailure(Nodes nodes) {
-        return new Failure(trial, Simulation.run(nodes, trial.workload(), trial, seed));
+        return new Failure(trial, new Simulation(nodes, trial, seed).run());
     }
 
     private Reproduction simplified(Nodes nodes, UnaryOperator<Trial> change) {
@@ -75,6 +77,8 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
                 trial.faults().isPresent() ? OptionLine.ofScripted(trial.options()) : OptionLine.of(trial.options());
         var written = new Trial(
                 trial.workload(),
+                trial.task(),
+                trial.isAudited(),
                 Arguments.parse(line, List.of()),
                 MissedLimit.isLimit(anomaly) ? trial.limits() : Limits.NONE,
                 trial.schedule().isPresent() ? Optional.empty() : trial.script(),
@@ -84,21 +88,12 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
                 trial.areStoresCurrent(),
                 trial.strictness(),
                 trial.stress());
-        Outcome outcome = Simulation.run(nodes, written.workload(), written, seed);
+        Outcome outcome = new Simulation(nodes, written, seed).run();
         return outcome.failure(anomaly).map(found -> new Reproduction(line, written, seed, found));
     }
 
     private static Trial withoutStrictness(Trial trial) {
         return trial.isStrict() ? trial.with(Strictness.DEFAULT) : trial;
-    }
-
-    /** The shrinker makes the stores current where it can, but a test is shorter with their normal behaviour. */
-    private static Trial withStaleReads(Trial trial) {
-        Trial plain = new Trial(trial.workload(), trial.options(), trial.limits())
-                .with(trial.script().orElseThrow())
-                .with(trial.faults().orElseThrow())
-                .with(trial.strictness());
-        return trial.stress().map(plain::with).orElse(plain);
     }
 
     /** Rounds starts down and ends up, so that each fault still covers the messages that it covered. */

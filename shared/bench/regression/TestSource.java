@@ -12,7 +12,6 @@ import bench.run.StressStyle;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.task.TaskWorkload;
 import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,9 +114,10 @@ final class TestSource {
     }
 
     private String workload() {
-        if (trial.workload() instanceof TaskWorkload<?> posed) {
-            String factory = posed.audits() ? ".auditedWorkloadOf" : ".workloadOf";
-            return java.call(java.type(Stage.class) + factory, posed.task().stage());
+        if (trial.task().isPresent()) {
+            String factory = trial.isAudited() ? ".auditedWorkloadOf" : ".workloadOf";
+            return java.call(
+                    java.type(Stage.class) + factory, trial.task().get().stage());
         }
         return java.call(java.type(Workloads.class) + ".named", trial.workload().name());
     }

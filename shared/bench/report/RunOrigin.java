@@ -7,7 +7,6 @@ import bench.run.Simulation;
 import bench.run.StageDefinition;
 import bench.run.Stages;
 import bench.task.Conditions;
-import bench.task.TaskWorkload;
 import bench.workload.Options;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ public final class RunOrigin {
     }
 
     private static Optional<String> line(Run failed, StageDefinition stage) {
-        if (TaskWorkload.taskOf(failed.trial().workload()).isEmpty()) {
+        if (failed.trial().task().isEmpty()) {
             return Optional.empty(); // The user has asked for other guarantees, so the task says nothing about the run.
         }
         Options run = failed.trial().options();

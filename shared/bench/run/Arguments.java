@@ -239,7 +239,7 @@ public final class Arguments {
 
     private static String whatConcerns(String option) {
         var stages = Stage.ALL.stream()
-                .filter(stage -> applies(option, stage.workload()))
+                .filter(stage -> applies(option, stage.workload().name()))
                 .map(Stage::id);
         return String.join(", ", readersOf(option)) + ": stages " + stages.collect(Collectors.joining(", "));
     }

@@ -1,5 +1,6 @@
 package bench.run;
 
+import bench.audit.Audit;
 import bench.workload.Generator;
 import bench.workload.Options;
 import bench.workload.Workload;
@@ -40,13 +41,23 @@ final class Dispatcher<A> {
     Dispatcher(Engine engine, Workload<A> workload, Trial trial) {
         this.engine = engine;
         this.options = trial.options();
-        RandomGenerator operations = engine.randomness().stream("generator");
-        this.generator = trial.stress()
-                .map(stress -> stress.style().generator(workload, options, operations))
-                .orElseGet(() -> workload.generator(options, operations));
+        this.generator = generator(workload, trial, engine.randomness().stream("generator"));
         this.random = engine.randomness().stream("crew"); // Another name would change the history of every seed.
         this.clients = new ClientPool<>(engine, workload, trial, generator::observe);
         idle.set(0, options.concurrency());
+    }
+
+    /** Returns the generator of a trial of {@code workload}, with the final operations that its task adds. */
+    static <A> Generator<A> generator(Workload<A> workload, Trial trial, RandomGenerator random) {
+        Options options = trial.options();
+        Generator<A> plain = trial.stress()
+                .map(stress -> stress.style().generator(workload, options, random))
+                .orElseGet(() -> workload.generator(options, random));
+        if (trial.task().isEmpty()) {
+            return plain;
+        }
+        Audit<A> audit = Audit.of(workload);
+        return trial.isAudited() ? audit.auditing(plain, options) : audit.finishing(plain, options);
     }
 
     ClientPool<A> clients() {

@@ -85,14 +85,14 @@ public final class ExternalRun<A> {
     }
 
     /** Runs and judges one seed. The outcome counts no messages, because the judge cannot see them. */
-    public static <A> Outcome run(Servers servers, Workload<A> workload, Trial trial, long seed) {
-        return new ExternalRun<>(servers, workload, trial, seed).run();
+    public static Outcome run(Servers servers, Trial trial, long seed) {
+        return new ExternalRun<>(servers, trial.workload(), trial, seed).run();
     }
 
     /** Returns the outcome of a run whose servers did not even start. */
-    public static <A> Outcome failedToStart(String reason, Workload<A> workload, Trial trial, long seed) {
-        var history = new History<A>(List.of());
-        return outcome(seed, history, cutShort(reason, Opinions.of(history, workload, trial)));
+    public static Outcome failedToStart(String reason, Trial trial, long seed) {
+        Opinion ofNothing = Opinions.of(new History<>(List.of()), trial.workload(), trial);
+        return outcome(seed, new History<>(List.of()), cutShort(reason, ofNothing));
     }
 
     private Outcome run() {

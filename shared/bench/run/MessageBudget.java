@@ -2,15 +2,10 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.checker.Symptom;
-import bench.source.Nodes;
-import bench.task.TaskWorkload;
 import bench.workload.Options;
 import java.util.Locale;
-import java.util.function.Supplier;
-import node.Node;
 import sim.engine.Engine;
 import sim.engine.VirtualTime;
-import sim.event.Trace;
 
 /**
  * The number of server messages after which a simulated run is stopped, because it can no longer meet its limit.
@@ -27,7 +22,7 @@ public record MessageBudget(double serverMessages) {
      */
     public static MessageBudget of(Trial trial) {
         Double limit = trial.limits().serverMessagesPerOp();
-        boolean isInTask = TaskWorkload.taskOf(trial.workload())
+        boolean isInTask = trial.task()
                 .filter(task -> task.forbids(Limits.TOO_MANY_MESSAGES))
                 .isPresent();
         boolean followsRate = trial.script().isEmpty() && trial.stress().isEmpty();
@@ -48,20 +43,6 @@ public record MessageBudget(double serverMessages) {
     /** Whether a budget ended this run, so that its counts are those of its beginning. */
     public static boolean stopped(Outcome outcome) {
         return outcome.anomalies().stream().anyMatch(anomaly -> anomaly.has(Symptom.OverBudget.class));
-    }
-
-    /**
-     * As {@link Simulation#run}, within this budget.
-     *
-     * @param trace null to record nothing
-     */
-    public Outcome run(Supplier<? extends Node> nodes, Trial trial, long seed, Trace trace) {
-        return Simulation.run(nodes, trial.workload(), trial, seed, trace, _ -> {}, this);
-    }
-
-    /** As {@link Simulation#runTwice}, within this budget. */
-    public Outcome runTwice(Nodes nodes, Trial trial, long seed) {
-        return Simulation.runTwice(nodes, trial.workload(), trial, seed, this);
     }
 
     /** Uses no timer, which would draw a random number and so change the history of a run that stays within budget. */

@@ -1,5 +1,6 @@
 package bench.run;
 
+import bench.audit.Audit;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.checker.Checker;
@@ -11,9 +12,7 @@ import bench.history.History;
 import bench.history.Op;
 import bench.steps.Violation;
 import bench.task.Task;
-import bench.task.TaskWorkload;
 import bench.workload.JepsenModel;
-import bench.workload.Options;
 import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,7 +48,7 @@ public final class Opinions {
     private Opinions(WorkloadRun<?> run, Findings findings, OperationCounts counts) {
         this.run = run;
         this.trial = run.trial();
-        this.task = TaskWorkload.taskOf(run.workload());
+        this.task = trial.task();
         this.traffic = run.engine().network().traffic();
         this.findings = findings;
         this.counts = counts;
@@ -104,17 +103,32 @@ public final class Opinions {
 
     /** Judges a run that the engine has made. */
     static <A> Outcome outcome(long seed, WorkloadRun<A> run) {
-        Options options = run.trial().options();
         FaultSchedule faults = run.appliedFaults();
-        // A search delays messages without recording a fault, so its checker must not rely on the faults.
-        Checker<A> checker = run.trial().schedule().isPresent()
-                ? run.workload().checker(options)
-                : run.workload().checker(options, faults);
         History<A> history = run.history();
         // The beginning of a run would understate the latencies, because the slow values have not arrived yet.
-        Findings findings = run.endedOverBudget() ? Findings.of(List.of(), null) : checker.check(history);
+        Findings findings = run.endedOverBudget() ? Findings.of(List.of(), null) : check(run, history, faults);
         var judged = new Opinions(run, findings, new OperationCounts(history));
         return new Outcome(seed, history, judged.opinion(), judged.stats(), run.log(), Optional.empty(), faults);
+    }
+
+    /** Returns what the workload's checker finds, and then the audit if the run has a task. */
+    private static <A> Findings check(WorkloadRun<A> run, History<A> history, FaultSchedule faults) {
+        Trial trial = run.trial();
+        // A search delays messages without recording a fault, so its checker must not rely on the faults.
+        Checker<A> checker = trial.schedule().isPresent()
+                ? run.workload().checker(trial.options())
+                : run.workload().checker(trial.options(), faults);
+        Findings found = checker.check(history);
+        if (trial.task().isEmpty()) {
+            return found;
+        }
+        return new Findings(
+                Audit.of(run.workload()).check(history, found.anomalies()),
+                found.vacuous(),
+                found.stableLatencyMillis(),
+                found.worstLagMillis(),
+                found.phenomena(),
+                found.undecided());
     }
 
     private Outcome.Stats stats() {
@@ -125,7 +139,9 @@ public final class Opinions {
                 traffic.servers(),
                 traffic.busiest(run.engine().nodeIds()),
                 counts.waitedNanos(),
-                traffic.serversByType(), traffic.serverBytes(), traffic.peers());
+                traffic.serversByType(),
+                traffic.serverBytes(),
+                traffic.peers());
     }
 
     private Opinion opinion() {

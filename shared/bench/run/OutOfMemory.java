@@ -5,7 +5,6 @@ import bench.checker.Findings;
 import bench.checker.Symptom;
 import bench.history.History;
 import bench.source.Reserve;
-import bench.workload.Workload;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,8 +27,7 @@ public final class OutOfMemory {
     }
 
     /** Returns what {@code run} returns, or a failure if it runs out of memory. */
-    public static <A> Optional<Outcome> guard(
-            long seed, Workload<A> workload, Trial trial, Supplier<Optional<Outcome>> run) {
+    public static Optional<Outcome> guard(long seed, Trial trial, Supplier<Optional<Outcome>> run) {
         try {
             return run.get();
         } catch (OutOfMemoryError | LinkageError e) {
@@ -38,13 +36,13 @@ public final class OutOfMemory {
             }
             Reserve.release();
         }
-        var history = new History<A>(List.of());
-        Findings findings = workload.checker(trial.options()).check(history);
+        Findings findings = trial.workload().checker(trial.options()).check(new History<>(List.of()));
         String text = "the memory is full (" + (Runtime.getRuntime().maxMemory() >> 20)
                 + " MB). Check whether the nodes' state or messages grow without bound. If not, use a smaller run, or"
                 + " allow more memory with JAVA_TOOL_OPTIONS=-Xmx8g";
         Anomaly anomaly = new Symptom.FullHeap().fails(Outcome.NODE_FAILURE, text);
         var opinion = new Opinion(findings, List.of(anomaly), findings.vacuous());
-        return Optional.of(new Outcome(seed, history, opinion, new Outcome.Stats(0, 0, 0, 0, 0, 0), List.of()));
+        return Optional.of(
+                new Outcome(seed, new History<>(List.of()), opinion, new Outcome.Stats(0, 0, 0, 0, 0, 0), List.of()));
     }
 }

@@ -61,8 +61,8 @@ public record Outcome(
             long busiestNodeMessages,
             long waitedNanos,
             Map<String, Long> serverMessagesByType,
- long serverBytes,
- long peerMessages) {
+            long serverBytes,
+            long peerMessages) {
         /** The counts of a run whose messages the judge did not carry. */
         public Stats(
                 long invocations,
@@ -80,7 +80,16 @@ public record Outcome(
         }
 
         private Stats withoutBytes() {
-            return new Stats(invocations, oks, allMessages, serverMessages, busiestNodeMessages, waitedNanos, serverMessagesByType, 0, peerMessages);
+            return new Stats(
+                    invocations,
+                    oks,
+                    allMessages,
+                    serverMessages,
+                    busiestNodeMessages,
+                    waitedNanos,
+                    serverMessagesByType,
+                    0,
+                    peerMessages);
         }
     }
 

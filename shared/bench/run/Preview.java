@@ -3,7 +3,6 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
 import bench.steps.Violation;
-import bench.workload.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,16 +29,15 @@ public record Preview(Outcome outcome, long originNanos, long setUpNanos, long e
      *
      * @param stopsAt is asked after each instant whether to stop earlier
      */
-    public static <A> Preview run(
+    public static Preview run(
             Supplier<? extends Node> nodes,
-            Workload<A> workload,
             Trial trial,
             long seed,
             Trace trace,
             Duration deadline,
             LongPredicate stopsAt) {
         Engine engine = Engines.seeded(nodes, trial, seed, trace);
-        var run = new WorkloadRun<>(engine, workload, trial);
+        var run = WorkloadRun.of(engine, trial);
         var time = (VirtualTime) engine.loop();
         Runnable mainPhase = () -> {
             long startNanos = time.nanoTime();

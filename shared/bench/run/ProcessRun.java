@@ -4,7 +4,6 @@ import bench.backend.DataDirectories;
 import bench.backend.ProcessNode;
 import bench.backend.WireListener;
 import bench.process.Children;
-import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,20 +16,20 @@ import sim.event.Trace;
 import sim.nemesis.Nemesis;
 
 /** Runs a trial in real time, on nodes that are processes. Everything else is as in {@link Simulation}. */
-public final class ProcessRun<A> {
+public final class ProcessRun {
     private static final long LOOK_EVERY_NANOS = 200_000_000;
     private static final long MAX_TRACE_BYTES = 200_000_000;
 
     private final RealTimeLoop loop;
     private final Engine engine;
-    private final WorkloadRun<A> workloadRun;
+    private final WorkloadRun<?> workloadRun;
     private final List<ProcessNode> nodes = new ArrayList<>();
     private final DataDirectories disks = new DataDirectories();
 
-    private ProcessRun(RealTimeLoop loop, Engine engine, Workload<A> workload, Trial trial) {
+    private ProcessRun(RealTimeLoop loop, Engine engine, Trial trial) {
         this.loop = loop;
         this.engine = engine;
-        this.workloadRun = new WorkloadRun<>(engine, workload, trial);
+        this.workloadRun = WorkloadRun.of(engine, trial);
     }
 
     /**
@@ -38,8 +37,8 @@ public final class ProcessRun<A> {
      * @param seed decides what clients ask for and whom partitions cut. Latencies, and which of its old states seq-kv or lww-kv
      *     shows, depend on the moment too; and when things happen is up to the machine
      */
-    public static <A> Outcome run(List<String> command, Workload<A> workload, Trial trial, long seed) {
-        var outcome = unlessInterrupted(command, workload, trial, seed, WireListener.NONE, Optional.empty());
+    public static Outcome run(List<String> command, Trial trial, long seed) {
+        var outcome = unlessInterrupted(command, trial, seed, WireListener.NONE, Optional.empty());
         Children.requireToLive();
         return outcome.orElseThrow();
     }
@@ -50,36 +49,31 @@ public final class ProcessRun<A> {
      * @param waitFactor see {@link WorkloadRun#lengthenFinalWait}
      * @return nothing where the bench is ending: it has killed the nodes, and nothing true is left to be said of them
      */
-    public static <A> Optional<Outcome> unlessInterrupted(
-            List<String> command,
-            Workload<A> workload,
-            Trial trial,
-            long seed,
-            WireListener listener,
-            Optional<DoubleSupplier> waitFactor) {
+    public static Optional<Outcome> unlessInterrupted(
+            List<String> command, Trial trial, long seed, WireListener listener, Optional<DoubleSupplier> waitFactor) {
+
         long limitBytes = Math.min(MAX_TRACE_BYTES, Runtime.getRuntime().maxMemory() / 8);
         var trace = Trace.fromWire(limitBytes);
         trace.subscribe(listener::observe);
-        return run(command, workload, trial, seed, listener, trace, waitFactor).map(outcome -> outcome.with(trace));
+        return run(command, trial, seed, listener, trace, waitFactor).map(outcome -> outcome.with(trace));
     }
 
     /** As {@link #run}, but records no trace, which would slow down a measurement of throughput. */
-    public static <A> Outcome untraced(List<String> command, Workload<A> workload, Trial trial, long seed) {
-        var outcome = run(command, workload, trial, seed, WireListener.NONE, Recorder.NONE, Optional.empty());
+    public static Outcome untraced(List<String> command, Trial trial, long seed) {
+        var outcome = run(command, trial, seed, WireListener.NONE, Recorder.NONE, Optional.empty());
         Children.requireToLive();
         return outcome.orElseThrow();
     }
 
-    private static <A> Optional<Outcome> run(
+    private static Optional<Outcome> run(
             List<String> command,
-            Workload<A> workload,
             Trial trial,
             long seed,
             WireListener listener,
             Recorder recorder,
             Optional<DoubleSupplier> waitFactor) {
         var loop = new RealTimeLoop(() -> {});
-        var run = new ProcessRun<>(loop, Engines.realTime(loop, trial, seed, recorder), workload, trial);
+        var run = new ProcessRun(loop, Engines.realTime(loop, trial, seed, recorder), trial);
         waitFactor.ifPresent(run.workloadRun::lengthenFinalWait);
         try {
             run.createNodes(command, listener);

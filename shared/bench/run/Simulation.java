@@ -3,7 +3,6 @@ package bench.run;
 import bench.checker.Anomaly;
 import bench.source.Hazard;
 import bench.source.Nodes;
-import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
 import sim.event.Recorder;
-import sim.event.Trace;
 import sim.explore.Scheduler;
 
 /** Runs a trial in virtual time: the same nodes, options and seed give the same history, byte for byte, anywhere. */
@@ -28,65 +26,61 @@ public final class Simulation {
 
     private static final String TWO = "the same seed gave two different ";
 
-    private Simulation() {}
+    private final Supplier<? extends Node> nodes;
+    private final Trial trial;
+    private final long seed;
+    private Recorder recorder = Recorder.NONE;
+    private MessageBudget budget = MessageBudget.UNLIMITED;
+    private Consumer<Loop> beforeStart = _ -> {};
+
+    /**
+     * @param nodes makes a node under test, once for each
+     * @param seed decides everything that is left to chance
+     */
+    public Simulation(Supplier<? extends Node> nodes, Trial trial, long seed) {
+        this.nodes = nodes;
+        this.trial = trial;
+        this.seed = seed;
+    }
 
     /** Whether this is a flaw of the source, whatever happens in one run. */
     public static boolean isOfTheSource(Anomaly anomaly) {
         return List.of(HAZARD, NOT_DETERMINISTIC, JBANG_FAILS).contains(anomaly.type());
     }
 
-    /**
-     * @param nodes makes a node under test, once for each
-     * @param seed decides everything that is left to chance
-     */
-    public static <A> Outcome run(Supplier<? extends Node> nodes, Workload<A> workload, Trial trial, long seed) {
-        return run(nodes, workload, trial, seed, null);
+    /** Reports the run's events to a recorder, such as a trace. That does not change the run. */
+    public Simulation recordedBy(Recorder newRecorder) {
+        recorder = newRecorder;
+        return this;
     }
 
-    /**
-     * The same run, seen: what happens is noted in {@code trace}, and nothing else happens.
-     *
-     * @param trace null where nobody wants to know
-     */
-    public static <A> Outcome run(
-            Supplier<? extends Node> nodes, Workload<A> workload, Trial trial, long seed, Trace trace) {
-        return run(nodes, workload, trial, seed, trace, loop -> {});
+    /** Stops the run when its nodes have spent this budget. */
+    public Simulation within(MessageBudget newBudget) {
+        budget = newBudget;
+        return this;
     }
 
-    /** @param beforeItBegins is given the run's loop, by which another thread can {@linkplain Loop#cancel cancel} it */
-    public static <A> Outcome run(
-            Supplier<? extends Node> nodes,
-            Workload<A> workload,
-            Trial trial,
-            long seed,
-            Trace trace,
-            Consumer<Loop> beforeItBegins) {
-        return run(nodes, workload, trial, seed, trace, beforeItBegins, MessageBudget.UNLIMITED);
+    /** Gives {@code listener} the run's loop, with which another thread can {@linkplain Loop#cancel cancel} it. */
+    public Simulation beforeStart(Consumer<Loop> listener) {
+        beforeStart = listener;
+        return this;
     }
 
-    static <A> Outcome run(
-            Supplier<? extends Node> nodes,
-            Workload<A> workload,
-            Trial trial,
-            long seed,
-            Trace trace,
-            Consumer<Loop> beforeItBegins,
-            MessageBudget budget) {
-        Recorder recorder = trace == null ? Recorder.NONE : trace;
-        return OutOfMemory.guard(seed, workload, trial, () -> {
-                    if (trial.schedule().isPresent()) {
-                        var scheduler = trial.schedule().get().scheduler(recorder);
-                        beforeItBegins.accept(scheduler);
-                        return Optional.of(runScheduled(nodes, workload, trial, seed, scheduler, recorder));
-                    }
-                    var engine = Engines.seeded(nodes, trial, seed, recorder);
-                    beforeItBegins.accept(engine.loop());
-                    var run = new WorkloadRun<>(engine, workload, trial);
-                    run.stayWithin(budget);
-                    Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
-                    return Optional.of(Opinions.outcome(seed, run));
-                })
-                .orElseThrow();
+    /** Makes the run, and judges it. */
+    public Outcome run() {
+        return OutOfMemory.guard(seed, trial, () -> Optional.of(runUnguarded())).orElseThrow();
+    }
+
+    private Outcome runUnguarded() {
+        if (trial.schedule().isPresent()) {
+            return runScheduled(trial.schedule().get().scheduler(recorder));
+        }
+        var engine = Engines.seeded(nodes, trial, seed, recorder);
+        beforeStart.accept(engine.loop());
+        var run = WorkloadRun.of(engine, trial);
+        run.stayWithin(budget);
+        Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
+        return Opinions.outcome(seed, run);
     }
 
     /**
@@ -94,23 +88,17 @@ public final class Simulation {
      *
      * @return nothing where it was abandoned
      */
-    public static <A> Optional<Outcome> explore(
-            Supplier<? extends Node> nodes, Workload<A> workload, Trial trial, long seed, Scheduler scheduler) {
-        return OutOfMemory.guard(seed, workload, trial, () -> {
-            var outcome = runScheduled(nodes, workload, trial, seed, scheduler, Recorder.NONE);
+    public Optional<Outcome> explore(Scheduler scheduler) {
+        return OutOfMemory.guard(seed, trial, () -> {
+            var outcome = runScheduled(scheduler);
             return scheduler.wasAbandoned() ? Optional.empty() : Optional.of(outcome);
         });
     }
 
-    private static <A> Outcome runScheduled(
-            Supplier<? extends Node> nodes,
-            Workload<A> workload,
-            Trial trial,
-            long seed,
-            Scheduler scheduler,
-            Recorder recorder) {
+    private Outcome runScheduled(Scheduler scheduler) {
+        beforeStart.accept(scheduler);
         var engine = Engines.scheduled(nodes, trial, seed, scheduler, recorder);
-        var run = new WorkloadRun<>(engine, workload, trial);
+        var run = WorkloadRun.of(engine, trial);
         Engines.run(engine, () -> run.run(() -> new Waves<>(run, scheduler).run()));
         return Opinions.outcome(seed, run);
     }
@@ -120,14 +108,14 @@ public final class Simulation {
      * its source looks like that is told too, since two runs may agree by luck. The second run is one of classes loaded anew, so
      * that they do not agree just because one JVM has one identity hash for each constant of an enum.
      */
-    public static <A> Outcome runTwice(Nodes nodes, Workload<A> workload, Trial trial, long seed) {
-        return runTwice(nodes, workload, trial, seed, MessageBudget.UNLIMITED);
-    }
-
-    static <A> Outcome runTwice(Nodes nodes, Workload<A> workload, Trial trial, long seed, MessageBudget budget) {
-        var once = run(nodes, workload, trial, seed, null, _ -> {}, budget);
+    public static Outcome runTwice(Nodes nodes, Trial trial, long seed, MessageBudget budget) {
+        var once = new Simulation(nodes, trial, seed).within(budget).run();
         boolean isCutShort = once.hasNodeFailure() || MessageBudget.stopped(once);
-        var again = isCutShort ? once : run(nodes.reloader().get(), workload, trial, seed, null, _ -> {}, budget);
+        var again = isCutShort
+                ? once
+                : new Simulation(nodes.reloader().get(), trial, seed)
+                        .within(budget)
+                        .run();
         boolean isOverfull = OutOfMemory.ended(again); // there was no room for two: that is no difference between them
         var difference = isOverfull ? Optional.<String>empty() : difference(once, again);
         if (isOverfull && once.verdict() != Verdict.FAIL) once = again;

@@ -1,6 +1,5 @@
 package bench.run;
 
-import bench.task.TaskWorkload;
 import bench.workload.Workload;
 import java.util.EnumSet;
 import java.util.List;
@@ -100,9 +99,9 @@ public record Stage(
         return faults;
     }
 
-    /** What its clients do, by Maelstrom's name for it. */
-    String workload() {
-        return runs.getFirst().with(List.of()).options().workload();
+    /** Returns what its clients do. */
+    public Workload<?> workload() {
+        return runs.getFirst().with(List.of()).workload();
     }
 
     /**
@@ -110,19 +109,19 @@ public record Stage(
      *
      * @throws IllegalArgumentException if there is no such stage
      */
-    public static Workload<?> workloadOf(String id) {
+    public static StageWorkload workloadOf(String id) {
         return posed(id, false);
     }
 
     /** As {@link #workloadOf}, but a run ends with the audit that reads everything back. */
-    public static Workload<?> auditedWorkloadOf(String id) {
+    public static StageWorkload auditedWorkloadOf(String id) {
         return posed(id, true);
     }
 
-    private static Workload<?> posed(String id, boolean audits) {
+    private static StageWorkload posed(String id, boolean audits) {
         Stage stage = find(id).orElseThrow(() ->
                 new IllegalArgumentException("there is no simulated stage \"" + id + "\"; name one such as 3c"));
-        return new TaskWorkload<>(stage.runs.getFirst().with(List.of()).workload(), Stages.task(id), audits);
+        return new StageWorkload(stage.workload(), Stages.task(id), audits);
     }
 
     /** Returns the lettered stages of a number, such as 8a to 8e for 8. */

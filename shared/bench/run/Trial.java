@@ -1,12 +1,13 @@
 package bench.run;
 
-import bench.task.TaskWorkload;
+import bench.task.Task;
 import bench.workload.Options;
 import bench.workload.Workload;
 import bench.workload.Workloads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import sim.fault.Act;
 import sim.fault.FaultRates;
@@ -17,6 +18,9 @@ import sim.fault.RandomFaults;
  * A run that is to be made, and what is asked of it.
  *
  * @param workload what the clients ask and how their history is judged
+ * @param task the rules by which a stage judges the run; empty if the workload's checker alone decides
+ * @param isAudited whether the run ends with the questions of the task's {@link bench.audit.Audit}, which an official
+ *     run must not
  * @param options the size of the run and its faults; their workload name is always that of {@code workload}
  * @param script what the clients do; empty where the workload's generator decides
  * @param schedule what happens when; empty where that is left to chance
@@ -28,6 +32,8 @@ import sim.fault.RandomFaults;
  */
 public record Trial(
         Workload<?> workload,
+        Optional<Task> task,
+        boolean isAudited,
         Options options,
         Limits limits,
         Optional<Script> script,
@@ -40,8 +46,9 @@ public record Trial(
     /** @throws IllegalArgumentException where an operation of the script has no place in the schedule, and would never begin */
     public Trial {
         if (strictness == Strictness.OFFICIAL) {
-            workload = TaskWorkload.withoutTask(workload); // Maelstrom knows neither our rules nor our audits.
+            task = Optional.empty(); // Maelstrom knows neither our rules nor our audits.
         }
+        isAudited = isAudited && task.isPresent();
         options = options.withWorkload(workload.name());
         if (script.isPresent() && schedule.isPresent())
             for (var cue : script.get().cues())
@@ -58,6 +65,8 @@ public record Trial(
     public Trial(Workload<?> workload, Options options, Limits limits) {
         this(
                 workload,
+                Optional.empty(),
+                false,
                 options,
                 limits,
                 Optional.empty(),
@@ -69,9 +78,30 @@ public record Trial(
                 Optional.empty());
     }
 
-    /** Returns this trial with another workload, which need not be a built-in one. */
+    /** Returns this trial with another workload, which need not be a built-in one, and therefore without a task. */
     public Trial with(Workload<?> workload) {
-        return changed(draft -> draft.workload = workload);
+        return changed(draft -> {
+            draft.workload = workload;
+            draft.task = Optional.empty();
+        });
+    }
+
+    /** Returns this trial as a run of a stage's task. */
+    public Trial with(Task task, boolean isAudited) {
+        return changed(draft -> {
+            draft.task = Optional.of(task);
+            draft.isAudited = isAudited;
+        });
+    }
+
+    /** Returns this trial with the audit of its task, if it has a task. */
+    public Trial audited() {
+        return changed(draft -> draft.isAudited = true);
+    }
+
+    /** Whether the run waits for the nodes to settle before its final reads. */
+    public boolean hasQuietPeriod() {
+        return Dispatcher.generator(workload, this, new SplittableRandom(0)).needsQuietPeriod();
     }
 
     /** This trial on another scale, or of other faults. It keeps its workload. */
@@ -94,6 +124,11 @@ public record Trial(
             draft.schedule = Optional.of(schedule);
             draft.faults = Optional.empty();
         });
+    }
+
+    /** Returns this trial with the order of its events left to chance. */
+    public Trial withoutSchedule() {
+        return changed(draft -> draft.schedule = Optional.empty());
     }
 
     /** Returns this trial with exactly these faults, whichever its options name. */
@@ -146,6 +181,11 @@ public record Trial(
         return changed(draft -> draft.areStoresCurrent = true);
     }
 
+    /** Returns this trial with stores that may show old states, as they usually do. */
+    public Trial withStaleStores() {
+        return changed(draft -> draft.areStoresCurrent = false);
+    }
+
     /** Returns this trial at {@link Strictness#STRICT}. */
     public Trial strict() {
         return with(Strictness.STRICT);
@@ -169,6 +209,8 @@ public record Trial(
     /** A mutable copy of this trial, so that each method above names only the components that it changes. */
     private final class Draft {
         private Workload<?> workload = workload();
+        private Optional<Task> task = task();
+        private boolean isAudited = isAudited();
         private Options options = options();
         private Limits limits = limits();
         private Optional<Script> script = script();
@@ -181,7 +223,18 @@ public record Trial(
 
         Trial build() {
             return new Trial(
-                    workload, options, limits, script, schedule, faults, spared, areStoresCurrent, strictness, stress);
+                    workload,
+                    task,
+                    isAudited,
+                    options,
+                    limits,
+                    script,
+                    schedule,
+                    faults,
+                    spared,
+                    areStoresCurrent,
+                    strictness,
+                    stress);
         }
     }
 }

@@ -5,7 +5,6 @@ import bench.history.History;
 import bench.steps.StepJudge;
 import bench.steps.StepRule;
 import bench.steps.Violation;
-import bench.task.TaskWorkload;
 import bench.workload.Options;
 import bench.workload.Workload;
 import java.time.Duration;
@@ -55,15 +54,19 @@ final class WorkloadRun<A> {
     private MessageBudget budget = MessageBudget.UNLIMITED;
     private boolean isComplete;
 
-    WorkloadRun(Engine engine, Workload<A> workload, Trial trial) {
+    private WorkloadRun(Engine engine, Workload<A> workload, Trial trial) {
         this.engine = engine;
         this.workload = workload;
         this.trial = trial;
         this.log = new RunLog(engine);
-        this.steps = TaskWorkload.taskOf(workload)
+        this.steps = trial.task()
                 .filter(task -> task.forbids(StepRule.ANOMALY))
                 .map(task -> new StepJudge(engine, task.stage(), task.stepRules(), this::stopIfStrict));
         steps.ifPresent(engine::observeWith);
+    }
+
+    static WorkloadRun<?> of(Engine engine, Trial trial) {
+        return new WorkloadRun<>(engine, trial.workload(), trial);
     }
 
     /** A broken rule fails any run. By default the run still goes on, to show what harm follows. */

@@ -7,7 +7,6 @@ import bench.run.Schedule;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.workload.Workload;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +45,6 @@ final class Case {
 
     private final Supplier<? extends Node> nodes;
     private final Trial trial;
-    private final Workload<?> workload;
     private final Schedule schedule;
     private final long seed;
     private final RandomGenerator random;
@@ -71,7 +69,6 @@ final class Case {
     Case(Supplier<? extends Node> nodes, Trial trial, long seed) {
         this.nodes = nodes;
         this.trial = trial;
-        this.workload = trial.workload();
         this.schedule = trial.schedule().orElseThrow();
         this.seed = seed;
         this.random = new SplittableRandom(seed);
@@ -108,7 +105,7 @@ final class Case {
     /** It takes two runs to show, so whatever else one more run of these choices shows is beside the point. */
     private Failure divergence(Scheduler scheduler) {
         var diverged = trial.with(schedule.with(scheduler.choices()));
-        var run = Simulation.run(nodes, workload, diverged, seed);
+        var run = new Simulation(nodes, diverged, seed).run();
         var anomaly = Simulation.notDeterministic("continuations after the same steps", nodes);
         var opinion = new Opinion(run.opinion().findings(), List.of(anomaly), null);
         return new Failure(diverged, new Outcome(seed, run.history(), opinion, run.stats(), run.log()));
@@ -145,7 +142,7 @@ final class Case {
 
     private Scheduler run(Chooser chooser) {
         var scheduler = new Scheduler(chooser, schedule.mishap(), Recorder.NONE);
-        var outcome = Simulation.explore(nodes, workload, trial, seed, scheduler);
+        var outcome = new Simulation(nodes, trial, seed).explore(scheduler);
         runs++;
         if (scheduler.wasAbandoned() && scheduler.wasTooLong()) endless++;
         outcome.ifPresent(untold::add);

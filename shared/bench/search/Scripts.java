@@ -167,8 +167,7 @@ final class Scripts {
             return other < possible.size() ? other : 0;
         };
         var scheduler = new Scheduler(chooser, new Mishap.None(), Recorder.NONE);
-        var workload = trial.workload();
-        var outcome = Simulation.explore(subject.nodes(), workload, trial, seed, scheduler);
+        var outcome = new Simulation(subject.nodes(), trial, seed).explore(scheduler);
         runs++;
         outcome.ifPresentOrElse(shown::add, () -> endless.merge(trial, 1L, Long::sum));
         outcome.filter(one -> one.verdict() == Verdict.FAIL).ifPresent(failed -> {

@@ -7,7 +7,6 @@ import bench.run.Seeds;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.shrink.DeltaDebugging;
-import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -331,10 +330,6 @@ public final class Search {
     }
 
     private Outcome outcome(Trial trial, long seed) {
-        return Simulation.run(subject.nodes, workload(trial), trial, seed);
-    }
-
-    private static Workload<?> workload(Trial trial) {
-        return trial.workload();
+        return new Simulation(subject.nodes, trial, seed).run();
     }
 }

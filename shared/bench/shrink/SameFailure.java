@@ -11,6 +11,7 @@ import bench.run.Stress;
 import bench.steps.Violation;
 import bench.workload.Options;
 import java.util.Optional;
+import sim.event.Recorder;
 import sim.event.Trace;
 import sim.event.Undisturbed;
 import sim.fault.Fault;
@@ -129,7 +130,7 @@ final class SameFailure {
                     .map(cue -> new Cue(cue.timeNanos(), cue.thread() / nodes * nodes, cue.action()))
                     .toList();
             var trial = original.trial().with(new Script(cues));
-            failsThroughOneNode = hasSameAnomaly(runner.run(trial, original.seed(), null));
+            failsThroughOneNode = hasSameAnomaly(runner.run(trial, original.seed(), Recorder.NONE));
         }
         return failsThroughOneNode;
     }

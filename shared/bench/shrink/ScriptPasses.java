@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** The passes that propose fewer or simpler client operations. */
@@ -63,17 +62,9 @@ final class ScriptPasses {
         for (Cue cue : script.cues()) {
             cues.add(new Cue(cues.size() * GAP.toNanos(), cue.thread(), cue.action()));
         }
-        return new Trial(
-                trial.workload(),
-                SizePasses.lasting(trial.options(), GAP.multipliedBy(cues.size())),
-                trial.limits(),
-                Optional.of(new Script(cues)),
-                Optional.empty(),
-                trial.faults(),
-                trial.spared(),
-                trial.areStoresCurrent(),
-                trial.strictness(),
-                trial.stress());
+        return trial.withoutSchedule()
+                .with(SizePasses.lasting(trial.options(), GAP.multipliedBy(cues.size())))
+                .with(new Script(cues));
     }
 
     /** Replaces each action by the simplest form with which the run still fails. */

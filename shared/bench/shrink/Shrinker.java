@@ -5,7 +5,7 @@ import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.Trial;
 import java.util.List;
-import sim.event.Trace;
+import sim.event.Recorder;
 
 /**
  * Finds a small run that fails in the {@linkplain SameFailure same way} as a large one.
@@ -14,10 +14,10 @@ import sim.event.Trace;
  * that still fail. The proposals depend only on the failure, so the same failure always shrinks to the same run.
  */
 public final class Shrinker {
-    /** Runs a trial, and records its events in the trace unless that is null. */
+    /** Runs a trial, and reports its events to the recorder. */
     @FunctionalInterface
     public interface Runner {
-        Outcome run(Trial trial, long seed, Trace trace);
+        Outcome run(Trial trial, long seed, Recorder recorder);
     }
 
     /** A runner throws this to give up a run, which ends the shrinking. It is an error, so that nodes do not catch it. */

@@ -7,9 +7,11 @@ import bench.run.Trial;
 import bench.workload.Options;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import sim.event.Recorder;
 import sim.event.Trace;
 
 /** The smallest failure so far. A proposed run replaces it if it fails in the same way, and then the proposal returns true. */
@@ -92,7 +94,8 @@ final class SmallestFailure {
             return false;
         }
         Trace trace = sameFailure.needsUndisturbedFailure() ? Trace.withoutStates() : null;
-        var candidate = new Failure(trial, runner.run(trial, run.seed(), trace));
+        var candidate =
+                new Failure(trial, runner.run(trial, run.seed(), Objects.requireNonNullElse(trace, Recorder.NONE)));
         budget.charge(candidate.outcome());
         if (endsLater(candidate.outcome()) || !sameFailure.isShownBy(candidate, trace)) {
             rejected.add(run);

@@ -69,7 +69,7 @@ final class BrokerRun {
                 cluster.awaitFullReplication();
             }
             try {
-                var ofHistory = withFaults(ExternalRun.run(brokers, trial.workload(), trial, seed));
+                var ofHistory = withFaults(ExternalRun.run(brokers, trial, seed));
                 var outcome = nemesis.lostWrites().map(ofHistory::with).orElse(ofHistory);
                 return replies.unexpectedErrors()
                         .map(warning -> outcome.with(trial.isStrict() ? warning.strict() : warning))
@@ -78,7 +78,7 @@ final class BrokerRun {
                 brokers.stopFaults();
             }
         } catch (ClusterException e) {
-            return ExternalRun.failedToStart(e.getMessage(), trial.workload(), trial, seed);
+            return ExternalRun.failedToStart(e.getMessage(), trial, seed);
         }
     }
 

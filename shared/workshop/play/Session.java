@@ -20,7 +20,6 @@ import bench.source.Nodes;
 import bench.steps.StepRule;
 import bench.steps.Violation;
 import bench.support.UserError;
-import bench.task.TaskWorkload;
 import bench.workload.Options;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +64,7 @@ public final class Session {
      * stage ends with its audit.
      */
     public static Session of(Path file, Trial trial, long seed) {
-        return new Session(file, trial.with(TaskWorkload.audited(trial.workload())), seed);
+        return new Session(file, trial.audited(), seed);
     }
 
     /** Starts with a check's shrunk failure, in the form in which {@code --save-test} writes it. */

@@ -10,7 +10,6 @@ import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Simulation;
 import bench.run.Trial;
-import bench.workload.Workloads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -235,7 +234,7 @@ class VersionOrderTest {
     void whatNodesSayIsPartOfTheHistory() {
         var options = Arguments.parse("-w txn-rw-register --node-count 1 --rate 50 --time-limit 2", List.of());
         var trial = new Trial(options, Limits.NONE);
-        var outcome = Simulation.run(Declaring::new, Workloads.named("txn-rw-register"), trial, 1);
+        var outcome = new Simulation(Declaring::new, trial, 1).run();
         var installations = outcome.history().installations();
         assertTrue(installations.size() > 50, installations::toString);
         assertEquals(new Installation("n0", installations.getFirst().key(), 1), installations.getFirst());

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import sim.event.Recorder;
 import sim.event.Trace;
 import testing.Runs;
 
@@ -88,7 +89,7 @@ class MissedLimitTest {
         NodeSource source = NodeSource.read(Path.of(BOXED));
         var replays = new Replays(source, source.load(), () -> {});
         Trial whole = trial("-w broadcast --node-count 25 --rate 300 --latency 100 --time-limit 3", FEW_MESSAGES);
-        var failure = new Failure(whole, replays.run(whole, 1, null));
+        var failure = new Failure(whole, replays.run(whole, 1, Recorder.NONE));
 
         TracedSample sample = TracedSample.of(failure, replays);
         var graph = EventGraph.of(sample.outcome().history(), sample.trace());

@@ -24,7 +24,6 @@ import bench.run.Outcome;
 import bench.run.ProcessRun;
 import bench.run.Trial;
 import bench.workload.Options;
-import bench.workload.Workloads;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -241,7 +240,7 @@ class PythonNodesTest {
                 Path.of("tests", "bench", "explain", "python", name + ".py").toAbsolutePath();
         List<String> command = List.of("python3", "-B", script.toString());
         for (long seed = 1; seed <= 5; seed++) {
-            Outcome outcome = ProcessRun.run(command, Workloads.named(options.workload()), trial, seed);
+            Outcome outcome = ProcessRun.run(command, trial, seed);
             List<Anomaly> expected = outcome.anomalies().stream()
                     .filter(anomaly -> EXPECTED.contains(anomaly.type()))
                     .toList();

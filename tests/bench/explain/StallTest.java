@@ -210,7 +210,9 @@ class StallTest {
 
         Trace original = Trace.withoutStates();
         Trial trial = found.failure().trial();
-        Simulation.run(NodeSource.read(file).load(), trial.workload(), trial, 2, original, _ -> {});
+        new Simulation(NodeSource.read(file).load(), trial, 2)
+                .recordedBy(original)
+                .run();
         List<Event> replayed = invocations(found.trace());
         assertFalse(replayed.isEmpty());
         assertEquals(invocations(original).subList(0, replayed.size()), replayed);

@@ -14,7 +14,9 @@ final class EndlessBench {
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> joinForAMoment(main)));
         var arguments = System.getProperty("arguments", "--node-count 3");
         var outcome = ProcessRun.run(
-                List.of(command), new Ping.Load(), Runs.trial("-w echo --time-limit 3600 " + arguments), 1);
+                List.of(command),
+                Runs.trial("-w echo --time-limit 3600 " + arguments).with(new Ping.Load()),
+                1);
         System.out.println(outcome.verdict() + " " + outcome.anomalies());
     }
 

@@ -18,7 +18,6 @@ import bench.run.ProcessRun;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Options;
-import bench.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +43,7 @@ class ProcessFaultsTest {
     private Path folder;
 
     private static Outcome ping(List<String> command, String arguments) {
-        return ProcessRun.run(command, new Ping.Load(), trial("-w echo --rate 100 " + arguments), 1);
+        return ProcessRun.run(command, trial("-w echo --rate 100 " + arguments).with(new Ping.Load()), 1);
     }
 
     private static List<String> anomalyTypes(Outcome outcome) {
@@ -85,7 +84,7 @@ class ProcessFaultsTest {
     void aCounterInMemoryRepeatsItsIdsAfterAKill() throws IOException {
         List<String> node = node(":", "generate) n=$((n + 1)); reply generate_ok \",\\\"id\\\":$n\" ;;");
         Trial trial = trial("-w unique-ids --node-count 1 --rate 100 --time-limit 5 --nemesis kill");
-        Outcome outcome = ProcessRun.run(node, Workloads.named("unique-ids"), trial, 1);
+        Outcome outcome = ProcessRun.run(node, trial, 1);
         assertEquals(List.of("duplicated"), anomalyTypes(outcome));
     }
 
@@ -141,7 +140,7 @@ class ProcessFaultsTest {
         String onEcho = "n=$((n + 1)); if [ $me = n0 ] || [ $n -le 3 ]; then seq 100 >&2; " + Script.ECHO
                 + "; else echo stuck >&2; fi";
         Trial trial = trial("-w echo --node-count 2 --rate 100 --time-limit 2").strict();
-        Outcome outcome = ProcessRun.run(Script.onEcho(folder, onEcho), new Ping.Load(), trial, 1);
+        Outcome outcome = ProcessRun.run(Script.onEcho(folder, onEcho), trial.with(new Ping.Load()), 1);
         assertEquals(Liveness.UNRESPONSIVE, outcome.gravest().type());
         assertContains(outcome.gravest().text(), " at n1 ");
         assertContains(outcome.anomalies().getLast().text(), "n1 stopped replying", "99\n100\nstuck");

@@ -33,7 +33,8 @@ class ProcessRunTest {
     private static Path folder;
 
     private static Outcome run(List<String> command, String arguments) {
-        return ProcessRun.run(command, new Ping.Load(), Runs.trial("-w echo --rate 100 " + arguments), 1);
+        return ProcessRun.run(
+                command, Runs.trial("-w echo --rate 100 " + arguments).with(new Ping.Load()), 1);
     }
 
     private static Outcome runOne(List<String> command) {
@@ -225,7 +226,11 @@ class ProcessRunTest {
         List<String> missing = List.of(folder.resolve("missing").toString());
 
         Outcome outcome = ProcessRun.unlessInterrupted(
-                        missing, new Ping.Load(), Runs.trial("-w echo --node-count 2"), 1, listener, Optional.empty())
+                        missing,
+                        Runs.trial("-w echo --node-count 2").with(new Ping.Load()),
+                        1,
+                        listener,
+                        Optional.empty())
                 .orElseThrow();
 
         assertTells(outcome, "n0 could not be started");

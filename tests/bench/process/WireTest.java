@@ -59,7 +59,7 @@ class WireTest {
     static void run(@TempDir Path folder) throws IOException {
         var trial = Runs.trial("-w echo --rate 200 --node-count 1 --time-limit 0.5");
         outcome = ProcessRun.unlessInterrupted(
-                        Script.onEcho(folder, ON_ECHO), new Ping.Load(), trial, 1, RECORDER, Optional.empty())
+                        Script.onEcho(folder, ON_ECHO), trial.with(new Ping.Load()), 1, RECORDER, Optional.empty())
                 .orElseThrow();
         assertEquals(Verdict.PASS, outcome.verdict(), () -> outcome.anomalies().toString());
     }

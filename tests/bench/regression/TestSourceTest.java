@@ -54,8 +54,7 @@ class TestSourceTest {
                     NodeSource.read(Path.of("challenges", stage + ".java")).load();
             List<String> options = List.of("--time-limit", "5", "--faults", fault.word());
             Trial trial = Stage.find(stage).orElseThrow().runs().getFirst().with(options);
-            entries.addAll(
-                    Simulation.run(nodes, trial.workload(), trial, 1).faults().entries());
+            entries.addAll(new Simulation(nodes, trial, 1).run().faults().entries());
         }
         entries.forEach(entry -> unseen.remove(entry.fault()));
         var faults = new FaultSchedule(entries).fireTimer(Duration.ofMillis(5), "n0", "every 50 ms");

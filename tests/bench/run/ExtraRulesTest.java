@@ -7,7 +7,6 @@ import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.task.Rule;
 import bench.task.Task;
-import bench.task.TaskWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,8 +90,7 @@ class ExtraRulesTest {
     }
 
     private static Outcome run(Trial trial, Task task) {
-        Trial posed = trial.with(new TaskWorkload<>(trial.workload(), task, false));
-        return Simulation.run(RefusingNode::new, posed.workload(), posed, 1);
+        return new Simulation(RefusingNode::new, trial.with(task, false), 1).run();
     }
 
     private static Optional<Severity> severity(Outcome outcome, String type) {

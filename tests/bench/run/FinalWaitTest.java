@@ -96,7 +96,7 @@ class FinalWaitTest {
 
     private static Outcome run(Supplier<Node> nodes, Trial trial, DoubleSupplier waitFactor) {
         Engine engine = Engines.seeded(nodes, trial, 1, Recorder.NONE);
-        WorkloadRun<?> run = new WorkloadRun<>(engine, trial.workload(), trial);
+        WorkloadRun<?> run = WorkloadRun.of(engine, trial);
         run.lengthenFinalWait(waitFactor);
         Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
         return Opinions.outcome(1, run);

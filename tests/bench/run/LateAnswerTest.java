@@ -38,7 +38,7 @@ class LateAnswerTest {
 
     private static Outcome run(Strictness strictness) {
         Trial trial = Runs.trial("-w echo --node-count 1 --rate 5 --time-limit 30");
-        return Runs.simulate(LateOnce::new, trial.with(strictness), 1, null);
+        return Runs.simulate(LateOnce::new, trial.with(strictness), 1);
     }
 
     private static long timeouts(Outcome outcome) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import bench.check.Target;
-import bench.task.TaskWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +66,9 @@ class MessageBudgetTest {
 
     @Test
     void aRunFarOverItsLimitIsStoppedAndSaysSo() {
-        Outcome outcome =
-                MessageBudget.of(TRIAL).run(() -> new NoisyNode(6_000, Duration.ofSeconds(1)), TRIAL, 1, null);
+        Outcome outcome = new Simulation(() -> new NoisyNode(6_000, Duration.ofSeconds(1)), TRIAL, 1)
+                .within(MessageBudget.of(TRIAL))
+                .run();
 
         assertTrue(MessageBudget.stopped(outcome));
         assertEquals(List.of(outcome.gravest()), outcome.anomalies());
@@ -85,7 +85,8 @@ class MessageBudgetTest {
         Supplier<Node> nodes = () -> new NoisyNode(messages, Duration.ofMillis(1));
         Outcome whole = Runs.simulate(nodes, TRIAL, 1);
 
-        Outcome outcome = MessageBudget.of(TRIAL).run(nodes, TRIAL, 1, null);
+        Outcome outcome =
+                new Simulation(nodes, TRIAL, 1).within(MessageBudget.of(TRIAL)).run();
 
         assertFalse(MessageBudget.stopped(outcome));
         assertEquals(verdict, outcome.verdict());
@@ -97,7 +98,7 @@ class MessageBudgetTest {
     void onlyTheLimitOfATaskGivesABudget() {
         assertEquals(MessageBudget.UNLIMITED, MessageBudget.of(TRIAL.with(Limits.NONE)));
         assertEquals(MessageBudget.UNLIMITED, MessageBudget.of(TRIAL.with(Strictness.OFFICIAL)));
-        assertEquals(MessageBudget.UNLIMITED, MessageBudget.of(TRIAL.with(TaskWorkload.withoutTask(TRIAL.workload()))));
+        assertEquals(MessageBudget.UNLIMITED, MessageBudget.of(TRIAL.with(TRIAL.workload())));
         assertEquals(MessageBudget.UNLIMITED, MessageBudget.of(TRIAL.with(new Script(List.of()))));
     }
 }

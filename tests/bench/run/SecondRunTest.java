@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
-import bench.workload.Workloads;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,7 +23,7 @@ final class SecondRunTest {
         var nodes = new Nodes(NodeSource.read(Path.of(file)).load(), () -> withoutRoom, List.of());
         var official = Stage.find(stage).orElseThrow().runs().getFirst().arguments();
         var options = Arguments.parse(official, List.of("--time-limit", "1"));
-        return Simulation.runTwice(nodes, Workloads.named(options.workload()), new Trial(options, Limits.NONE), 1);
+        return Simulation.runTwice(nodes, new Trial(options, Limits.NONE), 1, MessageBudget.UNLIMITED);
     }
 
     @Test

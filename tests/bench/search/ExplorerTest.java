@@ -13,7 +13,6 @@ import bench.run.Schedule;
 import bench.run.Script;
 import bench.run.Simulation;
 import bench.run.Trial;
-import bench.workload.Workloads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -166,9 +165,8 @@ class ExplorerTest {
         }
 
         Optional<History<?>> run(Scheduler scheduler) {
-            var workload = Workloads.named(trial.options().workload());
-            var history =
-                    Simulation.explore(nodes, workload, trial, 1, scheduler).map(Outcome::history);
+
+            var history = new Simulation(nodes, trial, 1).explore(scheduler).map(Outcome::history);
             history.ifPresent(done -> assertEquals(
                     trial.schedule().orElseThrow().operations(),
                     done.operations().stream()

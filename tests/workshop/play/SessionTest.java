@@ -253,7 +253,7 @@ class SessionTest {
         Trial trial = Target.named("3c")
                 .trials(List.of("--faults", "loss,crash", "--time-limit", "5"))
                 .getFirst();
-        Outcome outcome = Simulation.run(NodeSource.read(STARTER).load(), trial.workload(), trial, 1);
+        Outcome outcome = new Simulation(NodeSource.read(STARTER).load(), trial, 1).run();
 
         session = Session.of(STARTER, new Failure(trial, outcome));
 
@@ -268,7 +268,7 @@ class SessionTest {
                 .trials(List.of("--time-limit", "1"))
                 .getFirst()
                 .with(Strictness.STRICT);
-        Outcome outcome = Simulation.run(NodeSource.read(file).load(), trial.workload(), trial, 1);
+        Outcome outcome = new Simulation(NodeSource.read(file).load(), trial, 1).run();
 
         session = Session.of(file, new Failure(trial, outcome));
         PageState opened = at(0, new Command.Judge());

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import sim.event.Recorder;
 import sim.explore.Mishap;
 import text.Plural;
 
@@ -104,7 +105,7 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
         boolean isSmall = failure.outcome().stats().allMessages() <= MAX_MESSAGES_FOR_MORE_SEEDS;
         int seeds = isSmall && changed.schedule().isEmpty() ? SEEDS : 1;
         List<Outcome> outcomes = LongStream.range(0, seeds)
-                .mapToObj(offset -> replays.runUnlessStopped(changed, failure.seed() + offset, null))
+                .mapToObj(offset -> replays.runUnlessStopped(changed, failure.seed() + offset, Recorder.NONE))
                 .toList();
         if (outcomes.stream().anyMatch(outcome -> outcome.failsFor(run.anomaly().type()))) {
             return Optional.of(new Experiment(false, "The failure can also occur " + condition + "."));

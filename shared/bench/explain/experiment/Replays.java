@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import node.Loop;
 import node.Node;
 import sim.engine.VirtualTime;
+import sim.event.Recorder;
 import sim.event.Trace;
 
 /** Makes the simulated runs that an explanation needs. */
@@ -59,10 +60,12 @@ public final class Replays {
         return stopped;
     }
 
-    /** Makes a run, and records its events in {@code trace} unless that is null. */
-    public Outcome run(Trial trial, long seed, Trace trace) {
+    public Outcome run(Trial trial, long seed, Recorder recorder) {
         afterEachRun.run();
-        return Simulation.run(nodes, trial.workload(), trial, seed, trace, loop -> latestRun = loop);
+        return new Simulation(nodes, trial, seed)
+                .recordedBy(recorder)
+                .beforeStart(loop -> latestRun = loop)
+                .run();
     }
 
     /** Records the next run of {@link #runProbed}, which must use the same trace. */
@@ -83,7 +86,10 @@ public final class Replays {
             probedNodes = source.loadProbed();
         }
         afterEachRun.run();
-        return Simulation.run(probedNodes, trial.workload(), trial, seed, trace, beforeItBegins);
+        return new Simulation(probedNodes, trial, seed)
+                .recordedBy(trace)
+                .beforeStart(beforeItBegins)
+                .run();
     }
 
     /**
@@ -91,20 +97,23 @@ public final class Replays {
      *
      * @throws Shrinker.Abandoned after {@link #stop}
      */
-    public Outcome runUnlessStopped(Trial trial, long seed, Trace trace) {
-        return runUnlessStopped(nodes, trial, seed, trace);
+    public Outcome runUnlessStopped(Trial trial, long seed, Recorder recorder) {
+        return runUnlessStopped(nodes, trial, seed, recorder);
     }
 
-    public Outcome runUnlessStopped(Supplier<Node> loaded, Trial trial, long seed, Trace trace) {
+    public Outcome runUnlessStopped(Supplier<Node> loaded, Trial trial, long seed, Recorder recorder) {
         afterEachRun.run();
         try {
-            return Simulation.run(loaded, trial.workload(), trial, seed, trace, loop -> {
-                latestRun = loop;
-                optionalRun = loop;
-                if (stopped) {
-                    throw new Shrinker.Abandoned();
-                }
-            });
+            return new Simulation(loaded, trial, seed)
+                    .recordedBy(recorder)
+                    .beforeStart(loop -> {
+                        latestRun = loop;
+                        optionalRun = loop;
+                        if (stopped) {
+                            throw new Shrinker.Abandoned();
+                        }
+                    })
+                    .run();
         } finally {
             optionalRun = null;
         }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sim.event.Trace;
+import sim.event.Recorder;
 import sim.fault.Fault;
 import testing.FullRun;
 import testing.Runs;
@@ -36,8 +36,8 @@ import testing.Runs;
 /** A failure becomes small, stays what it was, and always becomes the same. */
 class ShrinkerTest {
     private record Subject(Supplier<Node> nodes, Trial trial) {
-        Outcome run(Trial trial, long seed, Trace trace) {
-            return Runs.simulate(nodes, trial, seed, trace);
+        Outcome run(Trial trial, long seed, Recorder recorder) {
+            return Runs.simulate(nodes, trial, seed, recorder);
         }
 
         Failure firstFailure() {
@@ -77,12 +77,12 @@ class ShrinkerTest {
         var cues = shrunk.trial().script().orElseThrow().cues();
         assertTrue(cues.size() <= mostOperations, cues.toString());
         assertEquals(needsFault, options.partition());
-        var again = subject.run(shrunk.trial(), shrunk.seed(), null);
+        var again = subject.run(shrunk.trial(), shrunk.seed(), Recorder.NONE);
         assertEquals(shrunk.outcome().history(), again.history());
         assertTrue(again.anomalies().stream().map(Anomaly::type).anyMatch(type(original)::equals), again.toString());
         if (Stage.find(run).isEmpty()) return;
         // What is shrunk would blame a right node if it asked for less than the whole run does.
-        var right = subject("challenges/" + run + ".java", run).run(shrunk.trial(), shrunk.seed(), null);
+        var right = subject("challenges/" + run + ".java", run).run(shrunk.trial(), shrunk.seed(), Recorder.NONE);
         assertFalse(right.verdict() == Verdict.FAIL, right.anomalies().toString());
     }
 
@@ -96,7 +96,7 @@ class ShrinkerTest {
             throws SourceProblem {
         var some = subject(file + ".java", stage);
         var subject = new Subject(some.nodes, some.trial.with(Schedule.parse(schedule)));
-        var original = new Failure(subject.trial, subject.run(subject.trial, seed, null));
+        var original = new Failure(subject.trial, subject.run(subject.trial, seed, Recorder.NONE));
         var shrunk = new Shrinker(subject::run, type(original), original).shrink();
         assertEquals(1, shrunk.trial().script().orElseThrow().cues().size());
         var left = shrunk.trial().schedule().orElseThrow().toString();
@@ -129,7 +129,9 @@ class ShrinkerTest {
         assertEquals(1, shrunk.trial().script().orElseThrow().cues().size());
         Trial alone =
                 shrunk.trial().with(options.scaledTo(1, options.concurrency(), options.rate(), options.timeLimit()));
-        assertTrue(subject.run(alone, shrunk.seed(), null).failsFor(type(original)), "one node has the anomaly too");
+        assertTrue(
+                subject.run(alone, shrunk.seed(), Recorder.NONE).failsFor(type(original)),
+                "one node has the anomaly too");
     }
 
     @Test
@@ -159,8 +161,8 @@ class ShrinkerTest {
         var subject = subject("tests/gallery/nodes/3c-no-retry.java", "3c");
         var original = subject.firstFailure();
         var passed = new HashSet<List<Object>>();
-        Shrinker.Runner noting = (trial, seed, trace) -> {
-            var outcome = subject.run(trial, seed, trace);
+        Shrinker.Runner noting = (trial, seed, recorder) -> {
+            var outcome = subject.run(trial, seed, recorder);
             if (outcome.anomalies().stream().map(Anomaly::type).noneMatch(type(original)::equals))
                 assertTrue(passed.add(List.of(trial, seed)), () -> "seed " + seed + " again of " + trial);
             return outcome;
@@ -174,11 +176,11 @@ class ShrinkerTest {
         var subject = subject("tests/gallery/nodes/3c-no-retry.java", "3c");
         var original = subject.firstFailure();
         var found = new ArrayList<Failure>();
-        Shrinker.Runner stopping = (trial, seed, trace) -> {
+        Shrinker.Runner stopping = (trial, seed, recorder) -> {
             if (!found.isEmpty()) {
                 throw new Shrinker.Abandoned();
             }
-            var outcome = subject.run(trial, seed, trace);
+            var outcome = subject.run(trial, seed, recorder);
             if (outcome.anomalies().stream().map(Anomaly::type).anyMatch(type(original)::equals)) {
                 found.add(new Failure(trial, outcome));
             }

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import sim.event.Event;
+import sim.event.Recorder;
 import sim.event.Trace;
 import testing.Runs;
 
@@ -38,7 +39,7 @@ class TraceTest {
         return NodeSource.read(Path.of(file)).load();
     }
 
-    private static Outcome run(Supplier<Node> nodes, Trial trial, Trace trace) {
+    private static Outcome run(Supplier<Node> nodes, Trial trial, Recorder trace) {
         return Runs.simulate(nodes, trial, 5, trace);
     }
 
@@ -64,7 +65,7 @@ class TraceTest {
         var trial = trial(arguments, Optional.empty());
         var trace = new Trace();
         assertEquals(
-                run(source.load(), trial, null).history(),
+                run(source.load(), trial, Recorder.NONE).history(),
                 run(source.loadProbed(), trial, trace).history());
         assertTrue(trace.events().size() > 500, () -> trace.events().size() + " events");
     }
@@ -73,10 +74,12 @@ class TraceTest {
     void theWholeScriptOfARunIsThatRun() throws SourceProblem {
         var nodes = node("challenges/3c.java");
         var options = options(BROADCAST);
-        var generated = run(nodes, trial(BROADCAST, Optional.empty()), null).history();
+        var generated =
+                run(nodes, trial(BROADCAST, Optional.empty()), Recorder.NONE).history();
         var script = Script.of(generated, options);
         assertTrue(script.cues().size() > 100, () -> script.cues().size() + " operations");
-        var played = run(nodes, trial(BROADCAST, Optional.of(script)), null).history();
+        var played =
+                run(nodes, trial(BROADCAST, Optional.of(script)), Recorder.NONE).history();
         long end = options.timeLimit().toNanos();
         assertEquals(
                 generated.ops().stream().filter(op -> op.timeNanos() < end).toList(),
@@ -88,7 +91,8 @@ class TraceTest {
     void whatIsLeftOutChangesNothingElse() throws SourceProblem {
         var nodes = node("tests/gallery/nodes/3c-no-retry.java");
         var options = options(BROADCAST);
-        var generated = run(nodes, trial(BROADCAST, Optional.empty()), null).history();
+        var generated =
+                run(nodes, trial(BROADCAST, Optional.empty()), Recorder.NONE).history();
         var whole = Script.of(generated, options);
         var adds = new Script(whole.cues().stream()
                 .filter(cue -> cue.action().toString().startsWith("Broadcast"))
