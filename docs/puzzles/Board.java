@@ -2,7 +2,6 @@ package puzzles;
 
 import bench.checker.Anomaly;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.source.NodeSource;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
@@ -51,7 +50,7 @@ final class Board {
         options = official.scaledTo(setup.nodeCount, clients, official.rate(), official.timeLimit());
         workload = Stage.workloadOf(puzzle.stage).workload();
 
-        task = Stages.task(puzzle.stage);
+        task = Stage.taskOf(puzzle.stage);
         rules.addAll(puzzle.rulesIn(task));
         assertions = task.ruleFor(Game.NODE_FAILURE).orElseThrow();
         rules.add(assertions);

@@ -74,7 +74,7 @@ public record Recordings(Path root) {
         var limits = new TreeMap<String, Limits>();
         Stage.ALL.forEach(
                 stage -> limits.put(stage.id(), stage.runs().getFirst().limits()));
-        List<String> lists = List.of("docs/scenarios/Scenarios.java", PUZZLE_LIST, "shared/bench/run/Stage.java");
+        List<String> lists = List.of("docs/scenarios/Scenarios.java", PUZZLE_LIST, "shared/bench/run/Stages.java");
         return new Recorded<>(inputs(lists, List.of()), new Index(listedNames().toList(), limits));
     }
 

@@ -2,11 +2,11 @@ package cli;
 
 import bench.check.Target;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.source.SourceProblem;
 import bench.support.Repository;
 import bench.support.Shell;
 import bench.support.UserError;
+import bench.task.Task;
 import cli.NodeNames.Kind;
 import cli.NodeNames.Named;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ record Entrants(NodeNames names) {
 
     private static boolean haveSameTask(Stage one, Stage other) {
         return one.runs().equals(other.runs())
-                && Stages.task(one.id()).rules().equals(Stages.task(other.id()).rules());
+                && one.task().map(Task::rules).equals(other.task().map(Task::rules));
     }
 
     private static boolean isUsers(Named node) {

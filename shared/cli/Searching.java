@@ -99,7 +99,7 @@ final class Searching {
 
     /** Who asks for all faults gets those that there are; in what was seen each has its row. */
     private static void requireStriking(Target target, Set<Fault> asked) {
-        var all = target.stage().map(Stage::chapter).orElse(Fault.STANDARD);
+        var all = target.stage().map(Stage::faultsToSurvive).orElse(Fault.STANDARD);
         var others =
                 asked.stream().filter(fault -> !Search.FAULTS.contains(fault)).toList();
         if (asked.equals(all) || others.isEmpty()) return;

@@ -1,7 +1,6 @@
 package workshop;
 
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.support.Shell;
 import bench.support.WordWrap;
 import bench.task.Rule;
@@ -25,18 +24,17 @@ public final class RuleText {
     /** Returns wrapped lines. Step rules are only mentioned, because they give away the solution. */
     public static List<String> of(Exercise exercise) {
         String stage = exercise.stage().id();
-        Task task = Stages.task(stage);
+        Task task = Stage.taskOf(stage);
         var rules = new ArrayList<>(task.ownRules());
         if (stage.equals(FIRST_STAGE)) {
             rules.addAll(Task.COMMON_RULES);
         }
-        String text = Stages.find(stage).orElseThrow().conditionsText()
-                + Rule.listOf(rules).replace(":\n\n", ":\n");
+        String text = exercise.stage().conditionsText() + Rule.listOf(rules).replace(":\n\n", ":\n");
         text += "\nThe chapter's task defines the terms, and says what each reply promises and in which runs.\n";
         if (!stage.equals(FIRST_STAGE)) {
             text += "The rules of every stage apply too. Exercise " + FIRST_STAGE + " lists them.\n";
         }
-        if (!Stages.task(stage).stepRules().isEmpty()) {
+        if (!task.stepRules().isEmpty()) {
             text += "The judge also names any step rule that a node breaks. The chapter folds those away, because they"
                     + " give away the solution.\n";
         }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.checker.AnomalyRules;
 import bench.checker.AnomalyTrait;
 import bench.run.Stage;
-import bench.run.Stages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +49,7 @@ class AnomalyCatalogTest {
     @Test
     void theTasksNameOnlyItsAnomalies() {
         List<String> unknown = Stage.ALL.stream()
-                .flatMap(stage -> Stages.task(stage.id()).rules().stream())
+                .flatMap(stage -> Stage.taskOf(stage.id()).rules().stream())
                 .flatMap(rule -> rule.anomalies().stream())
                 .filter(name -> CATALOG.find(name).isEmpty())
                 .toList();

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,12 +85,15 @@ class StageTest {
 
     @Test
     void aDeclarationDecidesWhichFaultsAStageMustSurvive() {
-        Stage plain = new Stage("9", "Example", List.of());
-        assertEquals(12, plain.chapter().size(), "the docs promise twelve standard faults");
+        Set<Fault> standard = Stage.find("2").orElseThrow().faultsToSurvive();
+        assertEquals(12, standard.size(), "the docs promise twelve standard faults");
 
-        Stage refined = plain.optional().excusedBy(Excuse.ALWAYS_REPLIES).alsoSurviving(Fault.PAUSE);
-        assertFalse(refined.chapter().contains(Fault.CRASH));
-        assertTrue(refined.chapter().contains(Fault.PAUSE));
-        assertTrue(refined.isOptional());
+        Set<Fault> excused = Stage.find("1").orElseThrow().faultsToSurvive();
+        assertFalse(excused.contains(Fault.CRASH));
+        assertTrue(excused.contains(Fault.LOSS));
+
+        Stage persistence = Stage.find("8c").orElseThrow();
+        assertTrue(persistence.faultsToSurvive().containsAll(Set.of(Fault.CRASH, Fault.POWER_LOSS)));
+        assertTrue(persistence.isOptional());
     }
 }

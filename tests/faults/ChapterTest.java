@@ -51,7 +51,7 @@ class ChapterTest {
     }
 
     private static String chapter(String stage) {
-        var faults = stageOf(stage).chapter();
+        var faults = stageOf(stage).faultsToSurvive();
         return faults.stream().map(Fault::word).collect(Collectors.joining(","));
     }
 

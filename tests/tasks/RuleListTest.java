@@ -16,7 +16,6 @@ import bench.run.Limits;
 import bench.run.Proof;
 import bench.run.Ruling;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.source.NodeSource;
@@ -44,7 +43,7 @@ class RuleListTest {
                 TaskNode.all().stream().flatMap(node -> node.rules().stream()).toList();
 
         List<String> untested = Stage.ALL.stream()
-                .flatMap(stage -> Stages.task(stage.id()).rules().stream())
+                .flatMap(stage -> Stage.taskOf(stage.id()).rules().stream())
                 .filter(rule -> rule.kind() != Rule.Kind.NOT_CHECKED && !tested.contains(rule))
                 .map(Rule::sentence)
                 .distinct()
@@ -66,7 +65,7 @@ class RuleListTest {
                 boolean hasOneKindOfRun = batch.phase() == Phase.SMALL_RUNS;
                 for (long seed : hasOneKindOfRun ? Matrix.named(batch.seeds(), ".") : batch.seeds()) {
                     Trial trial = batch.series().trial(seed);
-                    assertEquals(Optional.of(Stages.task(stage)), trial.task(), batch.phase() + " " + seed);
+                    assertEquals(Optional.of(Stage.taskOf(stage)), trial.task(), batch.phase() + " " + seed);
                 }
             }
         }
@@ -91,7 +90,7 @@ class RuleListTest {
             reported.remove("diverged"); // It has only one final read.
         }
 
-        reported.removeIf(anomaly -> Stages.task(stage).ruleFor(anomaly).isPresent());
+        reported.removeIf(anomaly -> Stage.taskOf(stage).ruleFor(anomaly).isPresent());
 
         assertEquals(Set.of(), reported);
     }
@@ -132,7 +131,7 @@ class RuleListTest {
     }
 
     private static List<Anomaly> ruled(String stage, Anomaly found) {
-        return Ruling.of(List.of(found), Optional.of(Stages.task(stage)), Proof.EVERYTHING, Strictness.DEFAULT)
+        return Ruling.of(List.of(found), Optional.of(Stage.taskOf(stage)), Proof.EVERYTHING, Strictness.DEFAULT)
                 .anomalies();
     }
 

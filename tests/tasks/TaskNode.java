@@ -1,6 +1,6 @@
 package tasks;
 
-import bench.run.Stages;
+import bench.run.Stage;
 import bench.task.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ record TaskNode(
 
     /** Returns the obligations that it breaks, or the permissions that it uses. */
     List<Rule> rules() {
-        return Stages.task(stage).rules().stream()
+        return Stage.taskOf(stage).rules().stream()
                 .filter(rule -> isCorrect() ? rule.kind() == Rule.Kind.ALLOWS : rule.isEnforced())
                 .filter(rule -> quotes().stream().anyMatch(rule.sentence()::contains))
                 .toList();

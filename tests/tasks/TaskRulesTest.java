@@ -10,7 +10,6 @@ import bench.check.Subject;
 import bench.check.Target;
 import bench.plan.Phase;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -50,7 +49,7 @@ class TaskRulesTest {
     private static String task(String stage) throws IOException {
         String chapter = Files.readString(Path.of("challenges", stage + ".adoc"));
         String section = chapter.substring(chapter.indexOf("== The task"), chapter.indexOf("// end::task[]"));
-        return section.replaceAll("\\s+", " ") + Stages.task(stage).rules();
+        return section.replaceAll("\\s+", " ") + Stage.taskOf(stage).rules();
     }
 
     @ParameterizedTest(name = "{0}")
@@ -92,7 +91,7 @@ class TaskRulesTest {
             Trial trial = Target.named(bug.stage()).trials(List.of()).getFirst();
             boolean isInGallery =
                     trial.workload().checker(trial.options()).anomalies().contains(bug.anomaly());
-            boolean namesAnomaly = Stages.task(bug.stage()).forbids(bug.anomaly());
+            boolean namesAnomaly = Stage.taskOf(bug.stage()).forbids(bug.anomaly());
             return namesAnomaly && !isInGallery ? List.of(bug.stage(), bug.anomaly()) : List.of(bug.stage());
         });
     }

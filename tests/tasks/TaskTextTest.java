@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.check.Target;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.steps.StepRule;
 import bench.task.Rule;
 import bench.task.Task;
@@ -29,11 +28,11 @@ class TaskTextTest {
     @MethodSource("stages")
     void theChapterListsItsRules(String stage) throws IOException {
         String link = stage.equals("1") ? "" : "\nThe xref:1.adoc#common-rules[rules of every stage] apply too.\n";
-        Task task = Stages.task(stage);
+        Task task = Stage.taskOf(stage);
         assertRegion(
                 stage,
                 "rules in shared/bench/task",
-                Stages.find(stage).orElseThrow().conditionsText() + Rule.listOf(task.ownRules()) + link);
+                Stage.find(stage).orElseThrow().conditionsText() + Rule.listOf(task.ownRules()) + link);
     }
 
     @ParameterizedTest
@@ -42,12 +41,12 @@ class TaskTextTest {
         int nodes = Target.named(stage).trials(List.of()).getFirst().options().nodeCount();
 
         assertTrue(
-                nodes == 1 || Stages.find(stage).orElseThrow().conditionsText().contains("overtake"));
+                nodes == 1 || Stage.find(stage).orElseThrow().conditionsText().contains("overtake"));
     }
 
     static List<String> stagesWithStepRules() {
         return stages().stream()
-                .filter(stage -> !Stages.task(stage).stepRules().isEmpty())
+                .filter(stage -> !Stage.taskOf(stage).stepRules().isEmpty())
                 .toList();
     }
 
@@ -69,7 +68,7 @@ class TaskTextTest {
     }
 
     private static String stepRules(String stage) {
-        List<StepRule> rules = Stages.task(stage).stepRules();
+        List<StepRule> rules = Stage.taskOf(stage).stepRules();
         String items = rules.stream()
                 .filter(rule -> rule.stage().equals(stage))
                 .map(rule -> "* _" + rule.name() + "_: " + rule.sentence() + "\n")

@@ -7,7 +7,7 @@ import static testing.Texts.assertContains;
 import static workshop.Workspaces.CATALOG;
 import static workshop.Workspaces.exercise;
 
-import bench.run.Stages;
+import bench.run.Stage;
 import bench.steps.StepRule;
 import bench.support.ExitCodes;
 import bench.task.Rule;
@@ -54,10 +54,10 @@ class WorkshopVerbsTest {
     void taskListsEveryRuleButKeepsTheStepRulesBack() {
         String out = inWorkspace("task", "8b").out().replaceAll("\\s+", " ");
 
-        for (Rule rule : Stages.task("8b").ownRules()) {
+        for (Rule rule : Stage.taskOf("8b").ownRules()) {
             assertContains(out, rule.sentence().replaceAll("[`_]|\\.$", ""));
         }
-        for (StepRule rule : Stages.task("8b").stepRules()) {
+        for (StepRule rule : Stage.taskOf("8b").stepRules()) {
             assertFalse(out.contains(rule.sentence()), out);
         }
     }

@@ -79,7 +79,7 @@ public record SearchCheck(Search.Result search, List<Anomaly> flaws, CheckResult
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         request.trials().forEach(trial -> faults.addAll(trial.options().faults()));
         if (faults.isEmpty()) {
-            request.target().stage().ifPresent(stage -> faults.addAll(stage.chapter()));
+            request.target().stage().ifPresent(stage -> faults.addAll(stage.faultsToSurvive()));
         }
         if (request.trials().stream().anyMatch(trial -> trial.options().partition())) {
             faults.add(Fault.PARTITION);

@@ -2,8 +2,6 @@ package bench.check;
 
 import bench.run.Arguments;
 import bench.run.Stage;
-import bench.run.StageDefinition;
-import bench.run.Stages;
 import bench.run.Trial;
 import bench.support.Repository;
 import bench.support.Shell;
@@ -131,7 +129,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
     public List<Trial> trials(List<String> given) {
         try {
             if (stage.isEmpty()) return List.of(judgeable(Arguments.trial("", requireWorkload(given))));
-            var words = withChapter(given, stage.get());
+            var words = withAllFaults(given, stage.get());
             return stage.get().runs().stream()
                     .map(run -> judgeable(withTask(run.with(words), stage.get())))
                     .distinct() // --faults may leave two runs nothing to differ in
@@ -153,8 +151,7 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         boolean keepsGuarantees = asked.workload().equals(official.getFirst().workload())
                 && asked.consistencyModels().equals(official.getFirst().consistencyModels())
                 && availabilityOf(asked) >= availabilityOf(official.getFirst());
-        return Stages.find(stage.id())
-                .map(StageDefinition::task)
+        return stage.task()
                 .filter(_ -> keepsGuarantees)
                 .map(task -> trial.with(task, !official.contains(asked)))
                 .orElse(trial);
@@ -178,11 +175,11 @@ public record Target(String name, Path file, Optional<Stage> stage) {
     }
 
     /** All faults are all that the stage must survive. */
-    private static List<String> withChapter(List<String> given, Stage stage) {
+    private static List<String> withAllFaults(List<String> given, Stage stage) {
         int faults = given.indexOf("--faults") + 1;
         if (faults == 0 || !given.get(faults).equals("all")) return given;
         var words = new ArrayList<>(given);
-        words.set(faults, stage.chapter().stream().map(Fault::word).collect(Collectors.joining(",")));
+        words.set(faults, stage.faultsToSurvive().stream().map(Fault::word).collect(Collectors.joining(",")));
         return words;
     }
 

@@ -4,7 +4,6 @@ import bench.checker.Anomaly;
 import bench.checker.Anomaly.Severity;
 import bench.run.Arguments;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -100,8 +99,9 @@ public record Exhibit(Path file, String run, List<Claim> claims, int mostSeeds, 
         }
 
         private Claim claim(String anomaly, Severity severity) {
-            boolean isForbidden = Stages.find(run.split(" ")[0])
-                    .filter(stage -> stage.task().forbids(anomaly))
+            boolean isForbidden = Stage.find(run.split(" ")[0])
+                    .flatMap(Stage::task)
+                    .filter(task -> task.forbids(anomaly))
                     .isPresent();
             return new Claim(anomaly, isForbidden ? Severity.FAILS : severity, Pattern.compile(""), isForbidden);
         }

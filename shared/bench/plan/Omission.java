@@ -1,7 +1,6 @@
 package bench.plan;
 
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.run.Strictness;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,7 @@ public final class Omission {
         if (request.seeds() instanceof SeedChoice.First(int count) && count > 1 && new Planner(request).hasFewSeeds()) {
             causes.add(SEEDS + count);
         }
-        if (causes.isEmpty() || Stages.find(stage.get().id()).isEmpty()) {
+        if (causes.isEmpty() || stage.get().task().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of("left out: the small runs and the rest of a plain check. To get them, remove "

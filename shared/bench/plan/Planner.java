@@ -3,7 +3,6 @@ package bench.plan;
 import bench.run.Proof;
 import bench.run.RunOptions;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.run.Strictness;
 import bench.run.Trial;
 import bench.workload.Options;
@@ -44,10 +43,9 @@ public final class Planner {
     /** Returns the main series, and then the others in the order of the table. */
     public List<RunSeries> select() {
         var selected = new ArrayList<>(replayed().map(List::of).orElseGet(() -> series(main, request.options(), true)));
-        boolean isDeclared =
-                request.stage().flatMap(stage -> Stages.find(stage.id())).isPresent();
+        boolean hasTask = request.stage().flatMap(Stage::task).isPresent();
         if (request.mode() == Mode.OFFICIAL
-                || !isDeclared
+                || !hasTask
                 || !Omission.namingOptions(request).isEmpty()) {
             return selected;
         }

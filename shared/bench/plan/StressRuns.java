@@ -91,7 +91,7 @@ public final class StressRuns {
                 faults.add(Fault.PARTITION);
             }
         } else if (stage.isPresent()) {
-            faults.addAll(stage.get().chapter());
+            faults.addAll(stage.get().faultsToSurvive());
         } else {
             faults.addAll(Fault.STANDARD);
             faults.remove(Fault.CRASH);

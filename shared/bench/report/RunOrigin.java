@@ -4,8 +4,7 @@ import bench.check.CheckResult;
 import bench.check.Run;
 import bench.plan.RunKind;
 import bench.run.Simulation;
-import bench.run.StageDefinition;
-import bench.run.Stages;
+import bench.run.Stage;
 import bench.task.Conditions;
 import bench.workload.Options;
 import java.time.Duration;
@@ -30,21 +29,20 @@ public final class RunOrigin {
 
     /** Returns how the run that fails a check differs from its stage's official runs, if it does. */
     public static Optional<String> line(CheckResult result) {
-        Optional<StageDefinition> stage = result.request().stage().flatMap(found -> Stages.find(found.id()));
         return result.firstFailure()
                 .filter(run -> run.trial().schedule().isEmpty())
                 .filter(run -> !Simulation.isOfTheSource(run.outcome().gravest()))
                 .flatMap(run -> run.trial().stress().isPresent()
                         ? Optional.of(NOT_OFFICIAL + "seed " + run.seed() + " drew " + RunDescription.of(run.trial()))
-                        : stage.flatMap(definition -> line(run, definition)));
+                        : result.request().stage().flatMap(stage -> line(run, stage)));
     }
 
-    private static Optional<String> line(Run failed, StageDefinition stage) {
+    private static Optional<String> line(Run failed, Stage stage) {
         if (failed.trial().task().isEmpty()) {
             return Optional.empty(); // The user has asked for other guarantees, so the task says nothing about the run.
         }
         Options run = failed.trial().options();
-        List<Options> all = stage.stage().runs().stream()
+        List<Options> all = stage.runs().stream()
                 .map(official -> official.with(List.of()).options())
                 .toList();
         Options official = all.stream()
@@ -58,7 +56,7 @@ public final class RunOrigin {
         }
         String last = differences.removeLast();
         String list = differences.isEmpty() ? last : String.join(", ", differences) + ", and " + last;
-        boolean isAllowed = stage.conditions().allow(run, official);
+        boolean isAllowed = failed.trial().task().get().conditions().allow(run, official);
         return Optional.of(NOT_OFFICIAL
                 + list
                 + (isAllowed ? ", which the task allows." : ", which goes beyond the stage's conditions."));

@@ -4,7 +4,6 @@ import bench.check.CheckResult;
 import bench.checker.Anomaly;
 import bench.run.Ruling;
 import bench.run.Stage;
-import bench.run.Stages;
 import bench.run.Strictness;
 import bench.run.Verdict;
 import java.util.List;
@@ -28,9 +27,9 @@ public final class StrictnessNote {
         }
         boolean breaksTask = check.request().strictness() == Strictness.OFFICIAL
                 && check.verdict() == Verdict.PASS
-                && Stages.find(stage.get().id())
-                        .filter(found ->
-                                check.anomalies().stream().map(Anomaly::type).anyMatch(found.task()::forbids))
+                && stage.flatMap(Stage::task)
+                        .filter(task ->
+                                check.anomalies().stream().map(Anomaly::type).anyMatch(task::forbids))
                         .isPresent();
         return breaksTask ? Optional.of(passedBy("Maelstrom")) : of(verdict, check.anomalies(), "Maelstrom");
     }

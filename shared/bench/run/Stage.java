@@ -1,7 +1,7 @@
 package bench.run;
 
+import bench.task.Task;
 import bench.workload.Workload;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,24 +9,26 @@ import java.util.regex.Pattern;
 import sim.fault.Fault;
 
 /**
- * A stage of the course and its official runs.
- *
- * <p>This is the public view of a declaration in {@link Stages}, which explains how to add one.
+ * All that the judge knows of one stage. {@link Stages} declares the simulated ones, and explains how to add one.
  *
  * @param id as in {@code challenges/3c.java}
- * @param runs every one of them has to pass
+ * @param runs the official runs, every one of which has to pass
+ * @param task its conditions and rules; empty for the broker, which the workload's checker alone judges
  * @param excuse why its solution need not survive some of the standard faults
- * @param extraFaults faults that its solution must survive in addition to the standard ones
+ * @param faultsToSurvive what {@code --faults all} injects
  * @param isOptional whether {@code check} runs it only when it is named
+ * @param tuning the further runs of a plain {@code check}, in a stage without stress runs
  * @param stressRuns is present if a plain {@code check} of it makes stress runs, after which its nodes must recover
  */
 public record Stage(
         String id,
         String title,
         List<Official> runs,
+        Optional<Task> task,
         Optional<Excuse> excuse,
-        Set<Fault> extraFaults,
+        Set<Fault> faultsToSurvive,
         boolean isOptional,
+        Optional<Tuning> tuning,
         Optional<StageRuns> stressRuns) {
     /**
      * A run as the course asks for it.
@@ -46,57 +48,33 @@ public record Stage(
         }
     }
 
-    /** It is kept here, because two classes whose constants need each other can deadlock while they load. */
-    static final List<StageDefinition> DEFINITIONS = Stages.declare();
+    /**
+     * What differs between the runs of the stages before 8.
+     *
+     * @param officialSeeds few of a large run, because runs of other shapes find more than further seeds of this one
+     * @param longRun the options of a run that should cost about as much as a few official ones
+     */
+    public record Tuning(int officialSeeds, RunBudget budget, List<Race> races, String longRun) {}
 
     /** Every simulated stage, in the order of the course. */
-    public static final List<Stage> ALL =
-            DEFINITIONS.stream().map(StageDefinition::stage).toList();
+    public static final List<Stage> ALL = Stages.declare();
 
     /** The stages that a plain {@code check} runs. */
     public static final List<Stage> DEFAULT =
             ALL.stream().filter(stage -> !stage.isOptional).toList();
 
-    /** Creates a stage that a plain {@code check} runs, and whose solution must survive the standard faults. */
-    public Stage(String id, String title, List<Official> runs) {
-        this(id, title, runs, Optional.empty(), Set.of(), false, Optional.empty());
-    }
-
-    /** Returns this stage, whose solution need not survive the faults of {@code reason}. */
-    public Stage excusedBy(Excuse reason) {
-        return new Stage(id, title, runs, Optional.of(reason), extraFaults, isOptional, stressRuns);
-    }
-
-    /** Returns this stage, whose solution must survive {@code faults} too. */
-    public Stage alsoSurviving(Fault... faults) {
-        return new Stage(id, title, runs, excuse, Set.of(faults), isOptional, stressRuns);
-    }
-
-    /** Returns this stage, which a plain {@code check} leaves out. */
-    public Stage optional() {
-        return new Stage(id, title, runs, excuse, extraFaults, true, stressRuns);
-    }
-
-    /** Returns this stage, which a plain {@code check} judges with the stress runs of stage 8. */
-    public Stage stressed() {
-        return stressedBy(new RaftRuns());
-    }
-
-    /** Returns this stage, which a plain {@code check} judges with these stress runs. */
-    public Stage stressedBy(StageRuns series) {
-        return new Stage(id, title, runs, excuse, extraFaults, isOptional, Optional.of(series));
-    }
-
     public boolean isStressed() {
         return stressRuns.isPresent();
     }
 
-    /** Returns the faults that a solution must survive, which are those that {@code --faults all} injects. */
-    public Set<Fault> chapter() {
-        Set<Fault> faults = EnumSet.copyOf(Fault.STANDARD);
-        excuse.ifPresent(reason -> faults.removeAll(reason.faults()));
-        faults.addAll(extraFaults);
-        return faults;
+    /** The last one has the stage's partitions, if there are any. */
+    public Trial lastOfficialRun() {
+        return runs.getLast().with(List.of());
+    }
+
+    /** Returns the AsciiDoc list that goes before the task's rules. */
+    public String conditionsText() {
+        return task.orElseThrow().conditions().asList(lastOfficialRun().options()) + "\n";
     }
 
     /** Returns what its clients do. */
@@ -118,10 +96,15 @@ public record Stage(
         return posed(id, true);
     }
 
-    private static StageWorkload posed(String id, boolean audits) {
+    private static StageWorkload posed(String id, boolean isAudited) {
         Stage stage = find(id).orElseThrow(() ->
                 new IllegalArgumentException("there is no simulated stage \"" + id + "\"; name one such as 3c"));
-        return new StageWorkload(stage.workload(), Stages.task(id), audits);
+        return new StageWorkload(stage.workload(), stage.task.orElseThrow(), isAudited);
+    }
+
+    /** @throws java.util.NoSuchElementException if there is no such simulated stage */
+    public static Task taskOf(String id) {
+        return find(id).flatMap(Stage::task).orElseThrow();
     }
 
     /** Returns the lettered stages of a number, such as 8a to 8e for 8. */

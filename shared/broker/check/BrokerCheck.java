@@ -4,9 +4,8 @@ import bench.check.CheckRequest;
 import bench.check.Runner;
 import bench.check.Subject;
 import bench.check.Target;
-import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.Stage;
+import bench.run.StageBuilder;
 import bench.run.Trial;
 import bench.support.ExitCodes;
 import bench.support.UserError;
@@ -130,7 +129,7 @@ public final class BrokerCheck {
     }
 
     private static Target target(String run) {
-        var stage = new Stage(STAGE, "A real broker", List.of(new Stage.Official(run, Limits.NONE)));
+        var stage = new StageBuilder(STAGE, "A real broker").run(run).build();
         return new Target(STAGE, BrokerProgram.script(), Optional.of(stage));
     }
 }

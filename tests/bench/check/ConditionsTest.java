@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.plan.RunKind;
 import bench.run.Stage;
-import bench.run.StageDefinition;
-import bench.run.Stages;
 import bench.run.Trial;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
@@ -49,14 +47,14 @@ class ConditionsTest {
     @ParameterizedTest
     @MethodSource("stages")
     void noRunGoesBeyondThem(String stage) {
-        StageDefinition definition = Stages.find(stage).orElseThrow();
+        Stage definition = Stage.find(stage).orElseThrow();
         Options official = definition.lastOfficialRun().options();
         Plan simulated = plan(stage, true);
 
         for (Plan plan : List.of(simulated, simulated.drawnRuns(1), plan(stage, false))) {
             for (Trial run : runs(plan)) {
                 Options options = plan.request().isSimulated() ? run.options() : withoutJitter(run.options());
-                assertTrue(definition.conditions().allow(options, official), options::toString);
+                assertTrue(Stage.taskOf(stage).conditions().allow(options, official), options::toString);
             }
         }
     }
@@ -69,8 +67,8 @@ class ConditionsTest {
     @ParameterizedTest
     @MethodSource("stages")
     void someRunReachesEach(String stage) {
-        StageDefinition definition = Stages.find(stage).orElseThrow();
-        Conditions conditions = definition.conditions();
+        Stage definition = Stage.find(stage).orElseThrow();
+        Conditions conditions = Stage.taskOf(stage).conditions();
         Options official = definition.lastOfficialRun().options();
         List<Options> runs =
                 runs(plan(stage, true)).stream().map(Trial::options).toList();
@@ -78,8 +76,8 @@ class ConditionsTest {
         assertEquals(conditions.clientsPerNode(), max(runs, run -> (double) run.concurrency() / run.nodeCount()));
         assertTrue(max(runs, run -> run.timeLimit().toSeconds())
                 >= NEARLY * conditions.longestLoad().toSeconds());
-        if (definition.stage().isStressed()) {
-            assertEquals(definition.stage().chapter(), conditions.faults());
+        if (definition.isStressed()) {
+            assertEquals(definition.faultsToSurvive(), conditions.faults());
             return;
         }
         assertEquals(conditions.longestDelay().toMillis(), max(runs, run -> Conditions.delayMillis(run, official)));
@@ -98,7 +96,7 @@ class ConditionsTest {
     @Test
     void theStagesBefore8StateOneLongestPartition() {
         Set<Duration> stated = Stage.DEFAULT.stream()
-                .map(stage -> Stages.find(stage.id()).orElseThrow().conditions().longestPartition())
+                .map(stage -> Stage.taskOf(stage.id()).conditions().longestPartition())
                 .filter(Duration::isPositive)
                 .collect(Collectors.toSet());
 
@@ -107,7 +105,7 @@ class ConditionsTest {
 
     @Test
     void aRunBeyondAnyOfThemIsNotAllowed() {
-        StageDefinition counter = Stages.find("4").orElseThrow();
+        Stage counter = Stage.find("4").orElseThrow();
         List<String> beyond = List.of(
                 "--latency 201",
                 "--latency 101 --latency-dist uniform",
@@ -120,10 +118,11 @@ class ConditionsTest {
                 "--time-limit 91 --nemesis-interval 46");
 
         for (String options : beyond) {
-            Trial run = counter.stage().runs().getFirst().with(List.of(options.split(" ")));
+            Trial run = counter.runs().getFirst().with(List.of(options.split(" ")));
             assertEquals(
                     false,
-                    counter.conditions()
+                    Stage.taskOf("4")
+                            .conditions()
                             .allow(run.options(), counter.lastOfficialRun().options()),
                     options);
         }

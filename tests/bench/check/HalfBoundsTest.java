@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.plan.RunKind;
 import bench.run.Stage;
-import bench.run.StageDefinition;
-import bench.run.Stages;
 import bench.run.Verdict;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
+import bench.task.Conditions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,15 +63,13 @@ class HalfBoundsTest {
     record Bounded(String stage, String name, RunKind kind, EditedSolution node) {
         /** Returns the constant that just copes with this share of the bound. */
         long millis(double share) {
-            StageDefinition task = Stages.find(stage).orElseThrow();
+            Conditions conditions = Stage.taskOf(stage).conditions();
             if (kind == RunKind.LONG_PARTITION) {
-                return Math.round(share * task.conditions().longestPartition().toMillis()) + PARTITION_MARGIN_MILLIS;
+                return Math.round(share * conditions.longestPartition().toMillis()) + PARTITION_MARGIN_MILLIS;
             }
-            double latency = task.lastOfficialRun().options().latencyMillis();
-            return Math.round(2
-                            * (latency
-                                    + share * task.conditions().longestDelay().toMillis()))
-                    + MARGIN_MILLIS;
+            double latency =
+                    Stage.find(stage).orElseThrow().lastOfficialRun().options().latencyMillis();
+            return Math.round(2 * (latency + share * conditions.longestDelay().toMillis())) + MARGIN_MILLIS;
         }
 
         @Override

@@ -275,6 +275,6 @@ class PlanTest {
         assertEquals(Set.of(Set.of(Fault.CRASH)), drawn(Options::faults, "3b", "--faults", "crash"));
         Set<Fault> used =
                 drawn(Options::faults, "6c").stream().flatMap(Set::stream).collect(Collectors.toSet());
-        assertEquals(Stage.find("6c").orElseThrow().chapter(), used);
+        assertEquals(Stage.find("6c").orElseThrow().faultsToSurvive(), used);
     }
 }

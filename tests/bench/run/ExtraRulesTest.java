@@ -73,7 +73,7 @@ class ExtraRulesTest {
     }
 
     private static Task task(String stage) {
-        return Stages.task(stage);
+        return Stage.taskOf(stage);
     }
 
     /** Returns the stage's task, in which these anomalies have a permission instead of their obligations. */
@@ -86,7 +86,7 @@ class ExtraRulesTest {
             rules.add(new Rule(rule.kind(), rule.sentence(), others));
         }
         rules.add(new Rule(Rule.Kind.ALLOWS, "Anything goes.", List.of(anomalies)));
-        return new Task(stage, rules, List.of());
+        return new Task(stage, task(stage).conditions(), rules, List.of());
     }
 
     private static Outcome run(Trial trial, Task task) {

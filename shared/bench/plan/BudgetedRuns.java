@@ -4,27 +4,14 @@ import bench.plan.DrawnRuns.Load;
 import bench.plan.DrawnRuns.Range;
 import bench.plan.DrawnRuns.Setting;
 import bench.run.Proof;
+import bench.run.RunBudget;
 import bench.task.Conditions;
 import bench.workload.Options;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What a stage spends on {@link DrawnRuns} far from its official shape.
- *
- * @param operations the work of all those runs. It is not a time, so every machine makes the same runs.
- * @param maxLatencyMillis low where a node may need a round trip to a store for each value that it returns
- * @param ofOverlap what a run with several clients per node proves. If that is less, the other runs have one.
- */
-record RunBudget(int operations, int maxLatencyMillis, Proof ofOverlap) {
-    static final RunBudget ONE_NODE = new RunBudget(3_000, 0, Proof.OVERLAP);
-    static final RunBudget IDS = new RunBudget(30_000, 0, Proof.SAFETY);
-    static final RunBudget BROADCAST = new RunBudget(6_000, 100, Proof.OVERLAP);
-    static final RunBudget LARGE_BROADCAST = new RunBudget(3_000, 100, Proof.OVERLAP);
-    static final RunBudget COUNTER = new RunBudget(15_000, 5, Proof.OVERLAP);
-    static final RunBudget LOG = new RunBudget(40_000, 5, Proof.SAFETY);
-    static final RunBudget TRANSACTIONS = new RunBudget(40_000, 100, Proof.SAFETY);
-
+/** Divides a stage's budget among three families of {@link DrawnRuns}. */
+record BudgetedRuns(RunBudget budget, Conditions conditions) {
     private static final long FIRST_SEED = 1001;
 
     /** Starting the nodes and waiting for the final reads costs about as much as this many operations. */
@@ -44,22 +31,22 @@ record RunBudget(int operations, int maxLatencyMillis, Proof ofOverlap) {
     private static final Family LONG =
             new Family(RunKind.LONG, 0.4, new Range(200, 4_000), new Range(2, 1_000), new Range(1, 2_000));
 
-    List<Row> rows(Conditions conditions, Options official) {
+    List<Row> rows(Options official) {
         double maxClients = conditions.clientsPerNode() * official.nodeCount();
         var crowd = new Range(maxClients / 8, maxClients);
-        var few = new Range(1, ofOverlap == Proof.OVERLAP ? 1 : maxClients / 4);
-        Row tiny = row(TINY, FIRST_SEED, few, Proof.SAFETY, conditions);
-        Row dense = row(DENSE, tiny.nextSeed(), crowd, ofOverlap, conditions);
-        return List.of(tiny, dense, row(LONG, dense.nextSeed(), few, Proof.SAFETY, conditions));
+        var few = new Range(1, budget.ofOverlap() == Proof.OVERLAP ? 1 : maxClients / 4);
+        Row tiny = row(TINY, FIRST_SEED, few, Proof.SAFETY);
+        Row dense = row(DENSE, tiny.nextSeed(), crowd, budget.ofOverlap());
+        return List.of(tiny, dense, row(LONG, dense.nextSeed(), few, Proof.SAFETY));
     }
 
-    private Row row(Family family, long firstSeed, Range clients, Proof proof, Conditions conditions) {
-        double work = family.share() * operations;
+    private Row row(Family family, long firstSeed, Range clients, Proof proof) {
+        double work = family.share() * budget.operations();
         var sizes = new Range(
                 family.operations().min(), Math.min(family.operations().max(), work / 3));
         int count = (int) (work / (sizes.mean() + OPERATIONS_PER_RUN));
         var load = new Load(sizes, family.rate(), conditions.longestLoad().toSeconds());
-        var setting = new Setting(clients, family.writesPerKey(), maxLatencyMillis);
+        var setting = new Setting(clients, family.writesPerKey(), budget.maxLatencyMillis());
         var shape = new DrawnRuns(firstSeed, count, _ -> load, Optional.of(setting));
         return new Row(family.kind(), firstSeed, count, 0, proof, shape);
     }
