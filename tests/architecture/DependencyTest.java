@@ -39,15 +39,7 @@ class DependencyTest {
         WORKLOAD("bench.workload", "bench.edn", "sim.fault", "bench.checker..", "bench.history", "node"),
         AUDIT("bench.audit", "bench.workload", "bench.checker..", "bench.history"),
         STEPS("bench.steps", "bench.checker", "bench.source", "sim.engine", "sim.event", "sim.runtime", "node"),
-        TASK(
-                "bench.task",
-                "bench.steps",
-                "bench.audit",
-                "bench.workload",
-                "bench.edn",
-                "sim.fault",
-                "bench.checker..",
-                "bench.history"),
+        TASK("bench.task", "bench.steps", "bench.workload", "sim.fault", "bench.checker.."),
         PROCESS("bench.process"),
         SOURCE("bench.source", "sim.runtime", "node"),
         LAUNCH("bench.launch", "bench.workload", "bench.source", "bench.process", "sim.service", "node", "kv"),
@@ -60,6 +52,7 @@ class DependencyTest {
         RUN(
                 "bench.run",
                 "class bench.support.Shell",
+                "bench.audit",
                 "bench.steps",
                 "bench.task",
                 "sim..",
@@ -268,7 +261,6 @@ class DependencyTest {
                 "bench.search"),
         DEBUG(
                 "bench.debug",
-                "bench.task",
                 "bench.run",
                 "bench.source",
                 "bench.process",

@@ -9,6 +9,7 @@ import bench.source.Nodes;
 import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import node.Node;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,14 @@ final class SecondRunTest {
         var official = Stage.find(stage).orElseThrow().runs().getFirst().arguments();
         var options = Arguments.parse(official, List.of("--time-limit", "1"));
         return Simulation.runTwice(nodes, new Trial(options, Limits.NONE), 1, MessageBudget.UNLIMITED);
+    }
+
+    @Test
+    void maySendMessagesOfOtherSizes() {
+        var once = new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("gossip", 2L), 80, 2);
+
+        assertTrue(once.hasSameCounts(new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("gossip", 2L), 81, 2)));
+        assertFalse(once.hasSameCounts(new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("digest", 2L), 80, 2)));
     }
 
     @Test
