@@ -160,7 +160,7 @@ class DataFlowTest {
                 run.finding(),
                 Cause.LATE_TIMER,
                 3,
-                "n0 had set a timer of 300 s, from `Duration.ofSeconds(300)` at line 3");
+                "n0 had set a timer of 300.0 s, from `Duration.ofSeconds(300)` at line 3");
     }
 
     @Test
