@@ -101,6 +101,6 @@ find_test_name() {
 list_named_tests() {
   echo -sourcepath
   quote "$root/tests"
-  find "$root/tests" -name nodes -prune -o -name '[[:upper:]]*.java' -exec grep -lF "$test_name" {} + |
+  find "$root/tests" \( -name nodes -o -name browser \) -prune -o -name '[[:upper:]]*.java' -exec grep -lF "$test_name" {} + |
     while IFS= read -r path; do quote "$path"; done
 }

@@ -22,8 +22,9 @@
 //RUNTIME_OPTIONS --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED
 // Checkstyle brings a second SLF4J provider. Choose the silent one:
 //RUNTIME_OPTIONS -Dslf4j.provider=org.slf4j.nop.NOPServiceProvider -Dslf4j.internal.verbosity=WARN
+// Every folder but browser, which needs Playwright and belongs to test-book:
+//SOURCES [!b]*/*.${part.Tests:java} b[!r]*/*.${part.Tests:java} broker*/*.${part.Tests:java}
 // The names of nodes, which only the judge compiles, do not begin with a capital:
-//SOURCES */*.${part.Tests:java}
 //SOURCES */*/[A-Z]*.${part.Tests:java}
 //SOURCES bench/*/*/[A-Z]*.${part.Tests:java}
 //SOURCES testing/TestSetup.java

@@ -1,4 +1,4 @@
-//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../docs/browser/BenchReport?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../tests/browser/BenchReport?java
 //RUNTIME_OPTIONS -Dcatalog.main=browser.BenchReport
 //MAIN cli.catalog.CatalogMain
 

@@ -1,4 +1,4 @@
-//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../docs/browser/BookInBrowser?java
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../tests/browser/BookInBrowser?java
 //RUNTIME_OPTIONS -Dcatalog.main=browser.BookInBrowser
 //MAIN cli.catalog.CatalogMain
 

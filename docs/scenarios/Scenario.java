@@ -21,7 +21,7 @@ import sim.Cluster;
  *       seed that suits.
  *   <li>In the chapter, after a drawing in "The idea", add a paragraph with the role {@code [.scenario]} that links to the
  *       file, inside {@code ifdef::site[]}.
- *   <li>Add the chapter to {@code docs/browser/ScenarioTests.java}, which limits a recording and its player to 500 kB.
+ *   <li>Add the chapter to {@code tests/browser/ScenarioTest.java}, which limits a recording and its player to 500 kB.
  * </ol>
  *
  * <p>{@code ./jbang book} records a scenario again when its source or its nodes have changed, and fails if a value

@@ -34,7 +34,7 @@ class ChildProcessTest {
 
     /** These scripts are not compiled with the tests, so their text is searched instead. */
     @ParameterizedTest
-    @ValueSource(strings = {"docs/browser", "shared/broker/benchmark/comparison"})
+    @ValueSource(strings = {"tests/browser", "shared/broker/benchmark/comparison"})
     void scriptsStartNoProcessThemselves(Path folder) throws IOException {
         try (var sources = Files.newDirectoryStream(folder, "*.java")) {
             for (Path source : sources) {

@@ -8,7 +8,7 @@ import com.microsoft.playwright.Page;
 import java.util.List;
 
 /** Tests that the Copy button of a console block gives whole commands, and none of their output. */
-record CopyTests(Visitor visitor, Exhibition exhibition) {
+record CopyTest(Visitor visitor, Exhibition exhibition) {
     private static final int WIDTH = 1280;
 
     void run(boolean isFullRun) {

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 
 /**
  * Takes the pictures that README.adoc shows, of the book, a puzzle and play, and leaves them in {@code docs/images/}:
- * {@code ./jbang run docs/browser/ReadmePictures.java}, in the clone's top folder. It needs a Chromium, as {@code test-book}
+ * {@code ./jbang run tests/browser/ReadmePictures.java}, in the clone's top folder. It needs a Chromium, as {@code test-book}
  * does.
  */
 final class ReadmePictures {

@@ -16,7 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Uses the HTML report by mouse and by keyboard. */
-final class ReportTests {
+final class ReportTest {
     private static final String FAILURE = "report-3c-flood-once.html";
     private static final String MARKUP = "</script><!--<script><img id=injected src=x onerror=alert(1)> & {{style}}";
     private static final Pattern NUMBER = Pattern.compile("\\d+");
@@ -57,7 +57,7 @@ final class ReportTests {
         }
     }
 
-    ReportTests(Visitor visitor, Exhibition exhibition, Samples samples) {
+    ReportTest(Visitor visitor, Exhibition exhibition, Samples samples) {
         this.visitor = visitor;
         this.exhibition = exhibition;
         this.samples = samples;

@@ -17,7 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** Checks that what {@code play} and the puzzles say about a run is true, and can be read. */
-final class PlayVerdictTests {
+final class PlayVerdictTest {
     private static final int WIDTH = 1280;
     private static final int HEIGHT = 800;
     private static final int TIMEOUT_MILLIS = 120_000;
@@ -37,7 +37,7 @@ final class PlayVerdictTests {
     private final Visitor visitor;
     private final Path root;
 
-    PlayVerdictTests(Visitor visitor, Path root) {
+    PlayVerdictTest(Visitor visitor, Path root) {
         this.visitor = visitor;
         this.root = root;
     }

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.util.List;
 
 /** Tests that puzzles keep their positions through links, reloads and the Back button. */
-record PuzzleHistoryTests(Visitor visitor, Exhibition exhibition) {
+record PuzzleHistoryTest(Visitor visitor, Exhibition exhibition) {
     private static final int WIDTH = 1280;
     private static final String TWO_PUZZLES = "two-puzzles.html";
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Tests how a reader finds a page: the landing page, the sidebar and the search. */
-record NavigationTests(Visitor visitor, Exhibition exhibition) {
+record NavigationTest(Visitor visitor, Exhibition exhibition) {
     private static final int DESKTOP_WIDTH = 1280;
 
     /** The test answers every request itself. */

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tests the parts of a chapter that the reader can operate. */
-record ChapterTests(Visitor visitor, Exhibition exhibition) {
+record ChapterTest(Visitor visitor, Exhibition exhibition) {
     private static final int PHONE_WIDTH = 400;
     private static final int LAPTOP_WIDTH = 1366;
     private static final int LAPTOP_HEIGHT = 768;

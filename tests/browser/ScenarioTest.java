@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Tests the scenarios in the chapters. */
-record ScenarioTests(Visitor visitor, Exhibition exhibition) {
+record ScenarioTest(Visitor visitor, Exhibition exhibition) {
     private static final List<String> CHAPTERS = List.of(
             "3b",
             "3c",

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Uses {@code play} as a learner would. */
-final class PlayTests {
+final class PlayTest {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int MAX_PRESSES = 20;
     private static final String NEXT = "Next change";
@@ -24,7 +24,7 @@ final class PlayTests {
     private final Visitor visitor;
     private final Path root;
 
-    PlayTests(Visitor visitor, Path root) {
+    PlayTest(Visitor visitor, Path root) {
         this.visitor = visitor;
         this.root = root;
     }
@@ -134,7 +134,7 @@ final class PlayTests {
             require(page.textContent("#replies").contains("ok: broadcast"), "shows no reply");
             require(gap(page, "#requests .primary", "#replies li") < 20, "the reply is far from Send");
             require(gap(page, "#actions", "html") <= 768, "the last list ends below the screen");
-            require(ScenarioTests.distances(page, 1, 4, 5, 20).equals(List.of(1.0, 1.0, 2.0, 2.0)), "shows no tree");
+            require(ScenarioTest.distances(page, 1, 4, 5, 20).equals(List.of(1.0, 1.0, 2.0, 2.0)), "shows no tree");
             visitor.requireAccessible(page);
         }
         visitor.excuseRequestsTo(play.origin());

@@ -9,7 +9,7 @@ import com.microsoft.playwright.Page;
 import java.util.function.Consumer;
 
 /** Tests the slides' keys, and that the projector's window and the speaker's notes stay together. */
-record PresenterTests(Visitor visitor, Exhibition exhibition) {
+record PresenterTest(Visitor visitor, Exhibition exhibition) {
     private static final int WIDTH = 1280;
     private static final String DECK = "slides-three-hours.html";
 

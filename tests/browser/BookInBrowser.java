@@ -7,20 +7,20 @@
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Accessibility.java
-//SOURCES ChapterTests.java
-//SOURCES CopyTests.java
+//SOURCES ChapterTest.java
+//SOURCES CopyTest.java
 //SOURCES Exhibition.java
-//SOURCES NavigationTests.java
-//SOURCES PlayVerdictTests.java
+//SOURCES NavigationTest.java
+//SOURCES PlayVerdictTest.java
 //SOURCES PlayPage.java
-//SOURCES PlayTests.java
-//SOURCES PresenterTests.java
-//SOURCES PuzzleHistoryTests.java
-//SOURCES PuzzleTests.java
-//SOURCES TeachingTests.java
+//SOURCES PlayTest.java
+//SOURCES PresenterTest.java
+//SOURCES PuzzleHistoryTest.java
+//SOURCES PuzzleTest.java
+//SOURCES TeachingTest.java
 //SOURCES Reports.java
-//SOURCES ReportTests.java
-//SOURCES ScenarioTests.java
+//SOURCES ReportTest.java
+//SOURCES ScenarioTest.java
 //SOURCES StaticHost.java
 //SOURCES Visitor.java
 //MAIN browser.BookInBrowser
@@ -95,7 +95,7 @@ public final class BookInBrowser implements Callable<Integer> {
         var slowest = new ArrayList<Visitor.Ready>();
         try (var threads = Executors.newFixedThreadPool(2)) {
             Exhibition.requireChromium();
-            var samples = threads.submit(() -> ReportTests.Samples.make(root, isFullRun()));
+            var samples = threads.submit(() -> ReportTest.Samples.make(root, isFullRun()));
             var book = Exhibition.build(root);
             var jobs = jobs(book, samples.get());
             var visits = threads.invokeAll(Collections.<Callable<Visitor>>nCopies(2, () -> visit(book, jobs)));
@@ -120,19 +120,19 @@ public final class BookInBrowser implements Callable<Integer> {
     }
 
     /** The longest come first, so that both browsers finish together. */
-    private Queue<Consumer<Visitor>> jobs(Path book, ReportTests.Samples samples) throws IOException {
+    private Queue<Consumer<Visitor>> jobs(Path book, ReportTest.Samples samples) throws IOException {
         var jobs = new ConcurrentLinkedQueue<Consumer<Visitor>>();
-        jobs.add(visitor -> new PlayTests(visitor, root).run(isFullRun()));
-        jobs.add(visitor -> new PlayVerdictTests(visitor, root).run(isFullRun()));
-        jobs.add(visitor -> new ScenarioTests(visitor, visitor.exhibition()).run(isFullRun()));
-        jobs.add(visitor -> new ReportTests(visitor, visitor.exhibition(), samples).run());
-        jobs.add(visitor -> new TeachingTests(visitor, visitor.exhibition()).run(isFullRun()));
-        jobs.add(visitor -> new PuzzleTests(visitor, visitor.exhibition(), root).run(isFullRun()));
-        jobs.add(visitor -> new ChapterTests(visitor, visitor.exhibition()).run());
-        jobs.add(visitor -> new NavigationTests(visitor, visitor.exhibition()).run());
-        jobs.add(visitor -> new PresenterTests(visitor, visitor.exhibition()).run(isFullRun()));
-        jobs.add(visitor -> new PuzzleHistoryTests(visitor, visitor.exhibition()).run());
-        jobs.add(visitor -> new CopyTests(visitor, visitor.exhibition()).run(isFullRun()));
+        jobs.add(visitor -> new PlayTest(visitor, root).run(isFullRun()));
+        jobs.add(visitor -> new PlayVerdictTest(visitor, root).run(isFullRun()));
+        jobs.add(visitor -> new ScenarioTest(visitor, visitor.exhibition()).run(isFullRun()));
+        jobs.add(visitor -> new ReportTest(visitor, visitor.exhibition(), samples).run());
+        jobs.add(visitor -> new TeachingTest(visitor, visitor.exhibition()).run(isFullRun()));
+        jobs.add(visitor -> new PuzzleTest(visitor, visitor.exhibition(), root).run(isFullRun()));
+        jobs.add(visitor -> new ChapterTest(visitor, visitor.exhibition()).run());
+        jobs.add(visitor -> new NavigationTest(visitor, visitor.exhibition()).run());
+        jobs.add(visitor -> new PresenterTest(visitor, visitor.exhibition()).run(isFullRun()));
+        jobs.add(visitor -> new PuzzleHistoryTest(visitor, visitor.exhibition()).run());
+        jobs.add(visitor -> new CopyTest(visitor, visitor.exhibition()).run(isFullRun()));
         jobs.add(Visitor::clickOnEverything);
         for (String page : isFullRun() ? pages(book) : SAMPLE_PAGES) {
             jobs.add(visitor -> visitor.lookAt(page));
@@ -156,7 +156,7 @@ public final class BookInBrowser implements Callable<Integer> {
         try (Stream<Path> files = Files.list(book)) {
             var pages = files.filter(file -> file.toString().endsWith(".html"))
                     .filter(file -> !file.getFileName().toString().matches(OTHER_REPORTS))
-                    .filter(file -> !file.getFileName().toString().startsWith("slides-")) // see TeachingTests
+                    .filter(file -> !file.getFileName().toString().startsWith("slides-")) // see TeachingTest
                     .collect(Collectors.partitioningBy(
                             file -> file.getFileName().toString().startsWith("code-")));
             var largest = Collections.max(

@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the puzzles. Building the book has played some games in the simulator, and the page must show the same. */
-record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
+record PuzzleTest(Visitor visitor, Exhibition exhibition, Path root) {
     private static final List<String> SAMPLE_PUZZLES = List.of("LoseAValue", "OverwriteAMajority");
     private static final int SAMPLE_GAMES = 1;
     private static final int PHONE_WIDTH = 400;
@@ -160,7 +160,7 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
                     + line.get("text").asString().strip());
         }
         return new Shown(
-                position.get("moves").valueStream().map(PuzzleTests::labelOf).toList(),
+                position.get("moves").valueStream().map(PuzzleTest::labelOf).toList(),
                 position.get("flights").size(),
                 values.stream().sorted().toList(),
                 texts(position.get("results")),
@@ -265,7 +265,7 @@ record PuzzleTests(Visitor visitor, Exhibition exhibition, Path root) {
     }
 
     private void followLinks(Page page) throws Visitor.Wrong {
-        PuzzleHistoryTests.openWithTwoPuzzles(page, exhibition);
+        PuzzleHistoryTest.openWithTwoPuzzles(page, exhibition);
         Locator frames = page.locator(".puzzle-player");
         page.evaluate("location.hash = 'play2-SkipAMessage-1'");
         frames.last().getByText("Repair: Hold new messages back").waitFor();

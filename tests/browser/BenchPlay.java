@@ -22,7 +22,7 @@ import java.util.stream.DoubleStream;
 import tools.measure.kit.LiveTable;
 import tools.measure.kit.Samples;
 
-/** Measures how soon {@code play} answers an action: {@code ./jbang run docs/browser/BenchPlay.java}. */
+/** Measures how soon {@code play} answers an action: {@code ./jbang run tests/browser/BenchPlay.java}. */
 final class BenchPlay {
     private static final List<String> STAGES = List.of("3c", "3d", "8b");
     private static final List<Integer> SIMULATED_SECONDS = List.of(2, 20);

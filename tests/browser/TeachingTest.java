@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Tries what a teacher takes into the room: the slides and the cheat sheet. */
-record TeachingTests(Visitor visitor, Exhibition exhibition) {
+record TeachingTest(Visitor visitor, Exhibition exhibition) {
     private static final int PROJECTOR_WIDTH = 1280;
     private static final int PROJECTOR_HEIGHT = 720;
     private static final int SLIDE_HEIGHT = 676;
