@@ -20,7 +20,7 @@
         <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- The tags that ./jbang test leaves out. -->
-        <excludedGroups>long,fixture</excludedGroups>
+        <excludedGroups>long,fixture,browser</excludedGroups>
     </properties>
 
     <!-- PomTest checks that these match the //DEPS lines of the scripts. -->
@@ -148,7 +148,7 @@
             <version>14.6.0</version>
         </dependency>
 
-        <!-- The book builder and its browser tests -->
+        <!-- The book builder -->
         <dependency>
             <groupId>org.asciidoctor</groupId>
             <artifactId>asciidoctorj</artifactId>
@@ -178,23 +178,6 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-nop</artifactId>
             <version>2.0.20</version>
-        </dependency>
-        <dependency>
-            <groupId>com.microsoft.playwright</groupId>
-            <artifactId>playwright</artifactId>
-            <version>1.64.0</version>
-            <exclusions>
-                <!-- A large download that only running the browser tests needs. -->
-                <exclusion>
-                    <groupId>com.microsoft.playwright</groupId>
-                    <artifactId>driver-bundle</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>com.deque.html.axe-core</groupId>
-            <artifactId>playwright</artifactId>
-            <version>4.11.3</version>
         </dependency>
 
         <!-- The test library -->
@@ -231,6 +214,27 @@
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit</artifactId>
             <version>1.5.1</version>
+            <scope>test</scope>
+        </dependency>
+
+        <!-- The browser tests, which Maven compiles and ./jbang test-book runs -->
+        <dependency>
+            <groupId>com.microsoft.playwright</groupId>
+            <artifactId>playwright</artifactId>
+            <version>1.64.0</version>
+            <scope>test</scope>
+            <exclusions>
+                <!-- A large download that only running the browser tests needs. -->
+                <exclusion>
+                    <groupId>com.microsoft.playwright</groupId>
+                    <artifactId>driver-bundle</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>com.deque.html.axe-core</groupId>
+            <artifactId>playwright</artifactId>
+            <version>4.11.3</version>
             <scope>test</scope>
         </dependency>
     </dependencies>
@@ -335,7 +339,7 @@
                 </property>
             </activation>
             <properties>
-                <excludedGroups>fixture</excludedGroups>
+                <excludedGroups>fixture,browser</excludedGroups>
             </properties>
             <build>
                 <plugins>

@@ -71,6 +71,24 @@ class SourceListsTest {
         }
     }
 
+    /** The patterns have to leave out one folder, and must not skip a new one by accident. */
+    @Test
+    void theTestRunnerCompilesEveryFolderButThatOfTheBrowserTests() throws IOException {
+        Path runner = Path.of("tests/Tests.java");
+        List<PathMatcher> patterns = new ScriptHeader(Files.readString(runner))
+                .sources().stream()
+                        .map(pattern -> "glob:tests/" + pattern.replace("${part.Tests:java}", "java"))
+                        .map(runner.getFileSystem()::getPathMatcher)
+                        .toList();
+        List<Path> skipped = javaFiles(Path.of("tests")).stream()
+                .filter(file -> file.toString().endsWith("Test.java"))
+                .filter(file -> patterns.stream().noneMatch(pattern -> pattern.matches(file)))
+                .map(Path::getParent)
+                .distinct()
+                .toList();
+        assertEquals(List.of(Path.of("tests/browser")), skipped, "the //SOURCES lines of " + runner);
+    }
+
     /** Returns the file and those that it names, directly or indirectly, in sorted order. */
     private static List<Path> sourcesFrom(Path file) throws Exception {
         var sources = new ArrayList<>(List.of(file));

@@ -1,9 +1,9 @@
 package browser;
 
-import static browser.Visitor.require;
 import static java.util.Map.entry;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -12,9 +12,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests how a reader finds a page: the landing page, the sidebar and the search. */
-record NavigationTest(Visitor visitor, Exhibition exhibition) {
+@Tag(Visitor.TAG)
+class NavigationTest {
     private static final int DESKTOP_WIDTH = 1280;
 
     /** The test answers every request itself. */
@@ -46,22 +53,12 @@ record NavigationTest(Visitor visitor, Exhibition exhibition) {
             entry("locked key", "commands.html#row-"),
             entry("rw-last-writer-wins", "caught.html#row-"));
 
-    void run() {
-        try (BrowserContext context = visitor.context(DESKTOP_WIDTH)) {
-            Page page = context.newPage();
-            visitor.test("navigation: the sidebar stays, with the current page in view", page, this::scroll);
-            visitor.test("navigation: a long chapter lists its sections", page, this::jump);
-            SEARCHES.forEach((query, first) ->
-                    visitor.test("navigation: a search for " + query, page, _ -> search(page, query, first)));
-            visitor.test("navigation: a search ranks a checker's output last", page, this::searchAnomaly);
-            visitor.test("navigation: a search unfolds what it has found", page, this::searchFolded);
-            visitor.test("navigation: the site works under a sub-path", context.newPage(), this::browse);
-            visitor.test("navigation: the landing page has a puzzle on its first screen", page, this::land);
-        }
-    }
+    @RegisterExtension
+    final Visitor visitor = new Visitor(DESKTOP_WIDTH);
 
-    private void scroll(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("glossary.html"));
+    @Test
+    void theSidebarStaysWithTheCurrentPageInView(Page page) {
+        page.navigate(visitor.address("glossary.html"));
         requireInView(page.locator("h1"));
         for (double fraction : new double[] {0, 0.5, 1}) {
             page.evaluate("fraction => scrollTo(0, fraction * document.body.scrollHeight)", fraction);
@@ -70,38 +67,48 @@ record NavigationTest(Visitor visitor, Exhibition exhibition) {
         Object position = page.evaluate("scrollY");
         page.keyboard().type("/raft");
         requireInView(page.locator(".found a").first());
-        require(position.equals(page.evaluate("scrollY")), "a search scrolls the text");
+        assertTrue(position.equals(page.evaluate("scrollY")), "a search scrolls the text");
     }
 
-    private void jump(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("7.html"));
+    @Test
+    void aLongChapterListsItsSections(Page page) {
+        page.navigate(visitor.address("7.html"));
         page.locator(".sections summary").click();
         page.locator(".sections a:text-is('Throughput')").click();
         requireInView(page.locator("#throughput"));
     }
 
-    private void search(Page page, String query, String expected) throws Visitor.Wrong {
+    /** The searches share a page, because loading its index takes longer than a search. */
+    @TestFactory
+    Stream<DynamicTest> aSearchRanksTheRightPlaceFirst(Page page) {
+        return SEARCHES.keySet().stream()
+                .map(query -> dynamicTest(query, () -> search(page, query, SEARCHES.get(query))));
+    }
+
+    private void search(Page page, String query, String expected) {
         if (!page.url().endsWith("/1.html")) {
-            page.navigate(exhibition.address("1.html"));
+            page.navigate(visitor.address("1.html"));
         }
         page.locator("[type=search]").fill(query);
         String first = page.locator(".found a").first().getAttribute("href");
-        require(first.startsWith(expected), "ranks " + first + " first, instead of " + expected);
+        assertTrue(first.startsWith(expected), "ranks " + first + " first, instead of " + expected);
     }
 
-    private void searchAnomaly(Page page) throws Visitor.Wrong {
+    @Test
+    void aSearchRanksACheckersOutputLast(Page page) {
         search(page, "G1c", "glossary.html");
         List<String> files = page.locator(".found a").all().stream()
                 .map(link -> link.getAttribute("href").replaceFirst("#.*", ""))
                 .toList();
         List<String> beforeOutput =
                 files.stream().takeWhile(file -> !file.equals("caught.html")).toList();
-        require(beforeOutput.containsAll(List.of("consistency-models.html", "6c.html")), "ranks " + files);
+        assertTrue(beforeOutput.containsAll(List.of("consistency-models.html", "6c.html")), "ranks " + files);
     }
 
-    private void searchFolded(Page page) throws Visitor.Wrong {
+    @Test
+    void aSearchUnfoldsWhatItHasFound(Page page) {
         for (String start : List.of("1.html", "6c.html")) {
-            page.navigate(exhibition.address(start));
+            page.navigate(visitor.address(start));
             page.locator("[type=search]").fill("Adya named");
             page.locator(".found a[href^='6c.html']").first().click();
             page.locator("article").getByText("forbids the four anomalies").waitFor();
@@ -109,8 +116,9 @@ record NavigationTest(Visitor visitor, Exhibition exhibition) {
         }
     }
 
-    private void land(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("index.html"));
+    @Test
+    void theLandingPageHasAPuzzleOnItsFirstScreen(Page page) {
+        page.navigate(visitor.address("index.html"));
         requireInView(page.locator(".puzzle-player .cluster-map"));
         requireInView(page.locator(".puzzle-row").last());
         requireInView(page.getByText("Read chapter 1"));
@@ -119,7 +127,7 @@ record NavigationTest(Visitor visitor, Exhibition exhibition) {
     /** Serves the site as GitHub Pages serves a project's: in a folder, with nothing at the root. */
     private void serve(Route route, List<String> missing) {
         String url = route.request().url();
-        Path file = exhibition.book().resolve(url.equals(SITE) ? "index.html" : url.replace(SITE, ""));
+        Path file = Visitor.book().resolve(url.equals(SITE) ? "index.html" : url.replace(SITE, ""));
         if (url.startsWith(SITE) && Files.isRegularFile(file)) {
             route.fulfill(new Route.FulfillOptions().setPath(file));
         } else {
@@ -128,7 +136,8 @@ record NavigationTest(Visitor visitor, Exhibition exhibition) {
         }
     }
 
-    private void browse(Page page) throws Visitor.Wrong {
+    @Test
+    void theSiteWorksUnderASubPath(Page page) {
         var missing = new ArrayList<String>();
         page.route(_ -> true, route -> serve(route, missing));
         page.navigate(SITE);
@@ -140,22 +149,21 @@ record NavigationTest(Visitor visitor, Exhibition exhibition) {
         page.keyboard().type("/quorum\n");
         page.waitForURL(SITE + "glossary.html#quorum");
         requireInView(page.locator("dt:has(:target)"));
-        page.navigate(SITE + "debugging.html");
-        page.waitForURL(SITE + "reading-a-run.html#debug");
+        page.navigate(SITE + "reading-a-run.html");
         page.locator("a[href^=report-]").click();
         page.waitForURL(SITE + "report-*.html");
-        require(missing.isEmpty(), "cannot load " + missing);
+        assertTrue(missing.isEmpty(), "cannot load " + missing);
         visitor.excuseRequestsTo(SITE);
     }
 
     /** Requires that the element's centre is on the screen, and that nothing covers it. */
-    private static void requireInView(Locator element) throws Visitor.Wrong {
+    private static void requireInView(Locator element) {
         Object isOnTop = element.evaluate("""
             element => {
               const box = element.getBoundingClientRect();
               return element.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
             }\
             """);
-        require(Boolean.TRUE.equals(isOnTop), element.textContent() + " is out of view");
+        assertTrue(Boolean.TRUE.equals(isOnTop), element.textContent() + " is out of view");
     }
 }

@@ -1,47 +1,46 @@
 package browser;
 
-import static browser.Visitor.require;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import testing.FullRun;
 
-/** Tests the slides' keys, and that the projector's window and the speaker's notes stay together. */
-record PresenterTest(Visitor visitor, Exhibition exhibition) {
+/** Tests the slides' keys, and that the projector's window and the speaker's notes stay together. Loading a deck twice takes seconds, so only the full run has these tests. */
+@FullRun
+@Tag(Visitor.TAG)
+@Order(2)
+class PresenterTest {
     private static final int WIDTH = 1280;
     private static final String DECK = "slides-three-hours.html";
 
-    /** Loading a deck twice takes seconds, so only the full run has these tests. */
-    void run(boolean isFullRun) {
-        if (!isFullRun) {
-            return;
-        }
-        try (StaticHost host = StaticHost.of(exhibition.book())) {
-            test("presenter: the windows stay together in a folder", exhibition.address(DECK), this::wander);
-            test("presenter: the windows stay together on a server", host.address(DECK), (projector, notes) -> {
-                wander(projector, notes);
-                visitor.excuseRequestsTo(host.address(""));
-            });
-        }
-        test("presenter: the usual keys move the slides", exhibition.address(DECK), this::pressKeys);
-        test("presenter: the players move in both windows", exhibition.address(DECK), this::play);
+    @RegisterExtension
+    final Visitor visitor = new Visitor(WIDTH);
+
+    @Test
+    void theWindowsStayTogetherInAFolder(Page projector) {
+        wander(projector, openNotes(projector, visitor.address(DECK)));
     }
 
-    private interface TwoWindows {
-        void run(Page projector, Page notes) throws Visitor.Wrong;
+    @Test
+    void theWindowsStayTogetherOnAServer(Page projector) {
+        try (StaticHost host = StaticHost.of(Visitor.book())) {
+            visitor.excuseRequestsTo(host.address(""));
+            wander(projector, openNotes(projector, host.address(DECK)));
+        }
     }
 
-    private void test(String name, String address, TwoWindows test) {
-        try (BrowserContext context = visitor.context(WIDTH)) {
-            visitor.test(name, context.newPage(), projector -> {
-                projector.navigate(address);
-                Page notes = projector.waitForPopup(() -> projector.keyboard().press("n"));
-                awaitSlide(1, notes);
-                test.run(projector, notes);
-            });
-        }
+    private static Page openNotes(Page projector, String deck) {
+        projector.navigate(deck);
+        Page notes = projector.waitForPopup(() -> projector.keyboard().press("n"));
+        awaitSlide(1, notes);
+        return notes;
     }
 
     private void wander(Page projector, Page notes) {
@@ -68,7 +67,9 @@ record PresenterTest(Visitor visitor, Exhibition exhibition) {
         awaitSlide(9, projector, notes);
     }
 
-    private void pressKeys(Page projector, Page notes) {
+    @Test
+    void theUsualKeysMoveTheSlides(Page projector) {
+        Page notes = openNotes(projector, visitor.address(DECK));
         Consumer<String> press = notes.keyboard()::press;
         press.accept("End");
         awaitSlide(notes.locator(".slide").count(), projector);
@@ -91,7 +92,9 @@ record PresenterTest(Visitor visitor, Exhibition exhibition) {
         awaitSlide(1, projector);
     }
 
-    private void play(Page projector, Page notes) throws Visitor.Wrong {
+    @Test
+    void thePlayersMoveInBothWindows(Page projector) {
+        Page notes = openNotes(projector, visitor.address(DECK));
         String scenario = "iframe[src^='3c.html']:not([src$=puzzle])";
         FrameLocator spoken = show(notes, scenario);
         FrameLocator projected = projector.frameLocator(scenario);
@@ -101,7 +104,7 @@ record PresenterTest(Visitor visitor, Exhibition exhibition) {
         projected
                 .locator(".step-over .current:has-text('n0 sends it to both peers')")
                 .waitFor();
-        require(projected.locator(".scenario-switch input").last().isChecked(), "marks the other design");
+        assertTrue(projected.locator(".scenario-switch input").last().isChecked(), "marks the other design");
 
         String puzzle = "iframe[src^='3c.html'][src$=puzzle]";
         show(notes, puzzle).locator(".puzzle-row button").first().press("Enter");

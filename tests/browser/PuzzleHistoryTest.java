@@ -1,36 +1,29 @@
 package browser;
 
-import static browser.Visitor.require;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that puzzles keep their positions through links, reloads and the Back button. */
-record PuzzleHistoryTest(Visitor visitor, Exhibition exhibition) {
+@Tag(Visitor.TAG)
+class PuzzleHistoryTest {
     private static final int WIDTH = 1280;
     private static final String TWO_PUZZLES = "two-puzzles.html";
 
-    void run() {
-        try (BrowserContext context = visitor.context(WIDTH);
-                StaticHost host = StaticHost.of(exhibition.book())) {
-            visitor.test("history: two puzzles survive a link and a reload", context.newPage(), this::reload);
-            visitor.test("history: Back returns to the text, and keeps the moves", context.newPage(), this::goBack);
-            visitor.test("history: Back returns to the level before", context.newPage(), this::changeLevels);
-            visitor.test("history: a cached list of levels gets a new tick", context.newPage(), page -> {
-                winElsewhere(page, host);
-                visitor.excuseRequestsTo(host.address(""));
-            });
-        }
-    }
+    @RegisterExtension
+    final Visitor visitor = new Visitor(WIDTH);
 
-    private void reload(Page page) throws Visitor.Wrong {
-        openWithTwoPuzzles(page, exhibition);
+    @Test
+    void twoPuzzlesSurviveALinkAndAReload(Page page) throws IOException {
+        openWithTwoPuzzles(page, visitor);
         Locator puzzles = page.locator(".puzzle-player");
         move(puzzles.first());
         move(puzzles.last());
@@ -44,24 +37,19 @@ record PuzzleHistoryTest(Visitor visitor, Exhibition exhibition) {
     }
 
     /** Opens chapter 3c with the puzzle of chapter 4 at its end. */
-    static void openWithTwoPuzzles(Page page, Exhibition exhibition) {
+    static void openWithTwoPuzzles(Page page, Visitor visitor) throws IOException {
         String second = "<div data-puzzle=\"MissAnAdd\"></div></article>";
-        try {
-            String chapter =
-                    Files.readString(exhibition.book().resolve("3c.html")).replace("</article>", second);
-            page.route(
-                    "**/" + TWO_PUZZLES,
-                    route -> route.fulfill(new Route.FulfillOptions()
-                            .setContentType("text/html")
-                            .setBody(chapter)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        page.navigate(exhibition.address(TWO_PUZZLES));
+        String chapter = Files.readString(Visitor.book().resolve("3c.html")).replace("</article>", second);
+        page.route(
+                "**/" + TWO_PUZZLES,
+                route -> route.fulfill(
+                        new Route.FulfillOptions().setContentType("text/html").setBody(chapter)));
+        page.navigate(visitor.address(TWO_PUZZLES));
     }
 
-    private void goBack(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("3c.html"));
+    @Test
+    void backReturnsToTheTextAndKeepsTheMoves(Page page) {
+        page.navigate(visitor.address("3c.html"));
         Locator puzzle = page.locator(".puzzle-player");
         move(puzzle);
         Locator link = page.locator("h2 > .anchor").last();
@@ -71,12 +59,13 @@ record PuzzleHistoryTest(Visitor visitor, Exhibition exhibition) {
         move(puzzle);
         StaticHost.goBack(page);
         page.waitForCondition(() -> Math.abs(link.boundingBox().y - place) < WIDTH / 4.0);
-        require(puzzle.getByText("Move 2:").isVisible(), "takes a move back");
-        require(page.locator(".puzzle-goal:focus").count() == 0, "goes to the puzzle");
+        assertTrue(puzzle.getByText("Move 2:").isVisible(), "takes a move back");
+        assertTrue(page.locator(".puzzle-goal:focus").count() == 0, "goes to the puzzle");
     }
 
-    private void changeLevels(Page page) {
-        page.navigate(exhibition.address("index.html"));
+    @Test
+    void backReturnsToTheLevelBefore(Page page) {
+        page.navigate(visitor.address("index.html"));
         page.locator("[data-level=MissAnAdd] a").click();
         page.locator(".puzzle-title:has-text('Stage 4')").waitFor();
         move(page.locator(".puzzle-player"));
@@ -86,7 +75,15 @@ record PuzzleHistoryTest(Visitor visitor, Exhibition exhibition) {
         page.locator(".puzzle-player:has-text('Stage 4')").getByText("Move 1:").waitFor();
     }
 
-    private static void winElsewhere(Page page, StaticHost host) throws Visitor.Wrong {
+    @Test
+    void aCachedListOfLevelsGetsANewTick(Page page) {
+        try (StaticHost host = StaticHost.of(Visitor.book())) {
+            visitor.excuseRequestsTo(host.address(""));
+            winElsewhere(page, host);
+        }
+    }
+
+    private static void winElsewhere(Page page, StaticHost host) {
         page.navigate(host.address("index.html"));
         page.evaluate("window.isCached = true");
         page.locator("#map a[href='3c.html']").click();
@@ -96,7 +93,7 @@ record PuzzleHistoryTest(Visitor visitor, Exhibition exhibition) {
         page.locator(".puzzle-title .puzzle-solved").waitFor();
         StaticHost.goBack(page);
         page.waitForFunction("document.querySelector('[data-level=LoseAValue] .puzzle-solved')");
-        require(Boolean.TRUE.equals(page.evaluate("window.isCached")), "did not come from the back/forward cache");
+        assertTrue(Boolean.TRUE.equals(page.evaluate("window.isCached")), "did not come from the back/forward cache");
     }
 
     private static void move(Locator puzzle) {

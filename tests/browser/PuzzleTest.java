@@ -1,27 +1,34 @@
 package browser;
 
-import static browser.Visitor.require;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the puzzles. Building the book has played some games in the simulator, and the page must show the same. */
-record PuzzleTest(Visitor visitor, Exhibition exhibition, Path root) {
-    private static final List<String> SAMPLE_PUZZLES = List.of("LoseAValue", "OverwriteAMajority");
+@Tag(Visitor.TAG)
+@Order(2)
+class PuzzleTest {
+    private static final JsonNode RECORDED = storedPuzzles();
     private static final int SAMPLE_GAMES = 1;
     private static final int PHONE_WIDTH = 400;
     private static final int PHONE_HEIGHT = 740;
@@ -66,34 +73,25 @@ record PuzzleTest(Visitor visitor, Exhibition exhibition, Path root) {
             String effect,
             String story) {}
 
-    void run(boolean isFullRun) {
-        JsonNode recorded = storedPuzzles();
-        try (BrowserContext context = visitor.context(PHONE_WIDTH)) {
-            Page page = context.newPage();
-            page.setViewportSize(PHONE_WIDTH, PHONE_HEIGHT);
-            visitor.test("a puzzle is solved by keyboard, shared and remembered", page, this::solve);
-            visitor.test("a puzzle offers repairs, and then the next level", page, this::repair);
-            visitor.test("a puzzle shows a shortest win, and survives a wrong link", page, this::askForHelp);
-            visitor.test("a puzzle's buttons stay under the pointer", page, this::clickTwice);
-            visitor.test("a puzzle's lowest repair opens at its goal", page, this::attackLastRepair);
-            visitor.test("a puzzle's broken rule keeps its link", page, this::readTheRule);
-            visitor.test("a link finds its puzzle on a page that has two", page, this::followLinks);
-            visitor.test("no puzzle is won by its first buttons, or has too much code", page, _ -> inspect(recorded));
-            int games = isFullRun ? Integer.MAX_VALUE : SAMPLE_GAMES;
-            for (String name : isFullRun ? recorded.propertyNames() : SAMPLE_PUZZLES) {
-                visitor.test(
-                        "the puzzle " + name + " agrees with the simulator",
-                        page,
-                        _ -> replay(page, name, recorded.get(name), games));
-            }
-        }
+    @RegisterExtension
+    final Visitor visitor = new Visitor(PHONE_WIDTH);
+
+    @BeforeEach
+    void useAPhone(Page page) {
+        page.setViewportSize(PHONE_WIDTH, PHONE_HEIGHT);
+    }
+
+    static List<String> puzzles() {
+        return Matrix.named(RECORDED.propertyNames(), "LoseAValue$", "OverwriteAMajority$");
     }
 
     /** Returns the recordings of the puzzles, by name. */
-    private JsonNode storedPuzzles() {
+    private static JsonNode storedPuzzles() {
         ObjectNode puzzles = JsonMapper.shared().createObjectNode();
-        for (File file :
-                root.resolve("docs/measured/recordings/puzzles").toFile().listFiles()) {
+        for (File file : Visitor.ROOT
+                .resolve("docs/measured/recordings/puzzles")
+                .toFile()
+                .listFiles()) {
             puzzles.set(
                     file.getName().replace(".json", ""),
                     JsonMapper.shared().readTree(file).get("data"));
@@ -101,29 +99,34 @@ record PuzzleTest(Visitor visitor, Exhibition exhibition, Path root) {
         return puzzles;
     }
 
-    private static void inspect(JsonNode recorded) throws Visitor.Wrong {
-        for (JsonNode puzzle : recorded) {
+    @Test
+    void noPuzzleIsWonByItsFirstButtonsOrHasTooMuchCode() {
+        for (JsonNode puzzle : RECORDED) {
             for (JsonNode design : puzzle.at("/page/designs")) {
                 String file = design.get("file").asString();
-                require(design.get("code").size() <= MAX_CODE_LINES, file + " shows too much code");
+                assertTrue(design.get("code").size() <= MAX_CODE_LINES, file + " shows too much code");
                 JsonNode positions = design.at("/graph/positions");
                 JsonNode position = positions.get(0);
                 while (!position.get("next").isEmpty()) {
                     position = positions.get(position.at("/next/0").asInt());
                 }
-                require(position.get("verdict").isNull(), "pressing the first button breaks " + file);
+                assertTrue(position.get("verdict").isNull(), "pressing the first button breaks " + file);
             }
         }
     }
 
-    private void replay(Page page, String name, JsonNode recorded, int games) throws Visitor.Wrong {
+    @ParameterizedTest
+    @MethodSource("puzzles")
+    void aPuzzleAgreesWithTheSimulator(String name, Page page) throws IOException {
+        JsonNode recorded = RECORDED.get(name);
+        int games = Matrix.isFullRun() ? Integer.MAX_VALUE : SAMPLE_GAMES;
         int bytes = compressedSizeOf("puzzle-" + name + ".js", "puzzle.js", "scenario.css");
-        require(bytes <= MAX_COMPRESSED_BYTES, "loads " + bytes + " compressed bytes");
+        assertTrue(bytes <= MAX_COMPRESSED_BYTES, "loads " + bytes + " compressed bytes");
         Locator puzzle = page.locator(".puzzle-player");
         JsonNode designs = recorded.at("/page/designs");
         for (int index = 0; index < designs.size(); index++) {
             JsonNode design = designs.get(index);
-            page.navigate(exhibition.address("index.html") + "#play2-" + name + "-" + index);
+            page.navigate(visitor.address("index.html") + "#play2-" + name + "-" + index);
             page.waitForURL(url -> url.endsWith(design.get("checksum").asString()));
             for (JsonNode game : recorded.get("samples")
                     .get(index)
@@ -135,8 +138,8 @@ record PuzzleTest(Visitor visitor, Exhibition exhibition, Path root) {
                     String json = (String) puzzle.evaluate(MOVE, labelOf(step.get("move")));
                     Shown shown = JsonMapper.shared().readValue(json, Shown.class);
                     Shown expected = expected(step, design);
-                    require(shown.equals(expected), page.url() + " shows\n" + shown + "\ninstead of\n" + expected);
-                    require((Boolean) puzzle.evaluate(IS_EFFECT_IN_VIEW), page.url() + " hides what the move did");
+                    assertTrue(shown.equals(expected), page.url() + " shows\n" + shown + "\ninstead of\n" + expected);
+                    assertTrue((Boolean) puzzle.evaluate(IS_EFFECT_IN_VIEW), page.url() + " hides what the move did");
                 }
             }
         }
@@ -177,101 +180,109 @@ record PuzzleTest(Visitor visitor, Exhibition exhibition, Path root) {
         return array.valueStream().map(JsonNode::asString).toList();
     }
 
-    private void solve(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("index.html"));
+    @Test
+    void aPuzzleIsSolvedByKeyboardSharedAndRemembered(Page page) {
+        page.navigate(visitor.address("index.html"));
         BoundingBox lastMove = page.locator(".puzzle-row").last().boundingBox();
-        require(lastMove.y + lastMove.height <= PHONE_HEIGHT, "has moves below a phone's first screen");
+        assertTrue(lastMove.y + lastMove.height <= PHONE_HEIGHT, "has moves below a phone's first screen");
         page.locator("button:text-is('Drop')").first().focus();
         List.of("Enter", "Enter", "Enter").forEach(page.keyboard()::press);
-        require(page.textContent(".puzzle-story").contains("n1 miss 7"), "does not say who missed what");
-        require(page.textContent(".puzzle-rule").contains("final reads"), "names no rule");
-        require(page.locator(".puzzle-levels .puzzle-solved").count() == 1, "does not tick the level");
+        assertTrue(page.textContent(".puzzle-story").contains("n1 miss 7"), "does not say who missed what");
+        assertTrue(page.textContent(".puzzle-rule").contains("final reads"), "names no rule");
+        assertTrue(page.locator(".puzzle-levels .puzzle-solved").count() == 1, "does not tick the level");
         visitor.requireAccessible(page);
 
         page.navigate(page.url().replace("index.html", "3c.html"));
         page.locator(".puzzle-verdict").waitFor();
-        require(page.isVisible(".puzzle-title .puzzle-solved"), "has forgotten the win");
+        assertTrue(page.isVisible(".puzzle-title .puzzle-solved"), "has forgotten the win");
         page.click("button:text-is('Undo')");
-        require(!page.isVisible(".puzzle-verdict"), "does not undo the last move");
+        assertTrue(!page.isVisible(".puzzle-verdict"), "does not undo the last move");
     }
 
-    private void repair(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("3c.html"));
-        require(page.locator("script[src^=puzzle-]").count() == 0, "loads before it is reached");
+    @Test
+    void aPuzzleOffersRepairsAndThenTheNextLevel(Page page) {
+        page.navigate(visitor.address("3c.html"));
+        assertTrue(page.locator("script[src^=puzzle-]").count() == 0, "loads before it is reached");
         page.locator(".puzzle-player").scrollIntoViewIfNeeded();
         pressShowMe(page, 3);
-        require(page.textContent(".puzzle-onward > :first-child").contains("3c-bug"), "does not warn before it offers");
+        assertTrue(
+                page.textContent(".puzzle-onward > :first-child").contains("3c-bug"), "does not warn before it offers");
         page.getByText("Next level: which change repairs this?").click();
         visitor.requireAccessible(page);
         page.getByLabel("Attack: Retry from an outbox").click();
         page.getByText("Nothing breaks this").click();
-        require(page.textContent(".puzzle-note").contains("5 moves"), "accepts a wrong repair");
+        assertTrue(page.textContent(".puzzle-note").contains("5 moves"), "accepts a wrong repair");
 
         page.getByText("Other repairs").click();
         page.getByLabel("Attack: Retry in one task").click();
-        require(!page.innerText(".puzzle-player").contains("3c.java"), "gives the solution away");
+        assertTrue(!page.innerText(".puzzle-player").contains("3c.java"), "gives the solution away");
         page.getByText("Nothing breaks this").click();
-        require(page.textContent(".puzzle-verdict").contains("proves nothing"), "claims too much for the solution");
-        require(page.locator(".puzzle-onward :focus").count() == 1, "loses the focus");
-        require(page.getByText("Read chapter 3c").count() == 0, "offers the chapter that it is in");
+        assertTrue(page.textContent(".puzzle-verdict").contains("proves nothing"), "claims too much for the solution");
+        assertTrue(page.locator(".puzzle-onward :focus").count() == 1, "loses the focus");
+        assertTrue(page.getByText("Read chapter 3c").count() == 0, "offers the chapter that it is in");
         page.getByText("Next level: Miss an add").click();
         page.getByText("Make the final read at n1 miss an add.").waitFor();
-        require(!page.isVisible("[data-puzzle]"), "links to the source of another puzzle");
+        assertTrue(!page.isVisible("[data-puzzle]"), "links to the source of another puzzle");
     }
 
-    private void askForHelp(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("index.html"));
-        page.navigate(exhibition.address("3c.html") + "#play2-SkipAMessage-0-old.1");
+    @Test
+    void aPuzzleShowsAShortestWinAndSurvivesAWrongLink(Page page) {
+        page.navigate(visitor.address("index.html"));
+        page.navigate(visitor.address("3c.html") + "#play2-SkipAMessage-0-old.1");
         page.getByText("This puzzle has changed").waitFor();
         page.navigate(page.url() + ".99");
         page.getByText("Move 1 of this link is not possible").waitFor();
         page.locator("button:text-is('Hint')").last().click();
-        require(page.textContent(".puzzle-note").contains("The shortest win has 4 moves"), "gives no hint");
+        assertTrue(page.textContent(".puzzle-note").contains("The shortest win has 4 moves"), "gives no hint");
         pressShowMe(page, 4);
-        require(page.isVisible(".puzzle-verdict"), "shows no win");
-        require(!page.isVisible(".puzzle-solved"), "counts a shown win as solved");
-        require(page.isVisible(".puzzle-unticked"), "does not say why the level has no tick");
+        assertTrue(page.isVisible(".puzzle-verdict"), "shows no win");
+        assertTrue(!page.isVisible(".puzzle-solved"), "counts a shown win as solved");
+        assertTrue(page.isVisible(".puzzle-unticked"), "does not say why the level has no tick");
     }
 
-    private void clickTwice(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("index.html") + "#play2-LoseAValue-0");
+    @Test
+    void aPuzzlesButtonsStayUnderThePointer(Page page) {
+        page.navigate(visitor.address("index.html") + "#play2-LoseAValue-0");
         page.locator("button:text-is('Drop')").first().dblclick();
-        require(page.getByText("Move 1:").isVisible(), "a double click makes two moves");
+        assertTrue(page.getByText("Move 1:").isVisible(), "a double click makes two moves");
         for (String tool : List.of("Show me", "Show me", "Undo", "Undo", "Undo", "Hint")) {
             Locator button = page.locator("button:text-is('" + tool + "')");
             button.scrollIntoViewIfNeeded();
             BoundingBox before = button.boundingBox();
             button.click();
             BoundingBox after = button.boundingBox();
-            require(before.x == after.x && before.y == after.y, tool + " moves away");
+            assertTrue(before.x == after.x && before.y == after.y, tool + " moves away");
         }
         page.locator("button:text-is('Show me')").dblclick();
-        require(page.getByText("Move 2:").isVisible(), "a button that stays ignores a second click");
+        assertTrue(page.getByText("Move 2:").isVisible(), "a button that stays ignores a second click");
     }
 
-    private void attackLastRepair(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("index.html") + "#play2-SkipAMessage-1");
+    @Test
+    void aPuzzlesLowestRepairOpensAtItsGoal(Page page) {
+        page.navigate(visitor.address("index.html") + "#play2-SkipAMessage-1");
         page.getByText("Other repairs").click();
         page.getByLabel("Attack:").last().click();
         for (String part : List.of(".puzzle-goal", ".puzzle-row")) {
             double top = page.locator(part).first().boundingBox().y;
-            require(top >= 0 && top < PHONE_HEIGHT, part + " is at " + top + " px");
+            assertTrue(top >= 0 && top < PHONE_HEIGHT, part + " is at " + top + " px");
         }
     }
 
-    private void readTheRule(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("index.html") + "#play2-SeeHalfATransaction-0-452dz3.0.1.1");
-        require(page.getAttribute(".puzzle-rule a", "href").equals("consistency-models.html"), "links elsewhere");
+    @Test
+    void aPuzzlesBrokenRuleKeepsItsLink(Page page) {
+        page.navigate(visitor.address("index.html") + "#play2-SeeHalfATransaction-0-452dz3.0.1.1");
+        assertTrue(page.getAttribute(".puzzle-rule a", "href").equals("consistency-models.html"), "links elsewhere");
     }
 
-    private void followLinks(Page page) throws Visitor.Wrong {
-        PuzzleHistoryTest.openWithTwoPuzzles(page, exhibition);
+    @Test
+    void aLinkFindsItsPuzzleOnAPageThatHasTwo(Page page) throws IOException {
+        PuzzleHistoryTest.openWithTwoPuzzles(page, visitor);
         Locator frames = page.locator(".puzzle-player");
         page.evaluate("location.hash = 'play2-SkipAMessage-1'");
         frames.last().getByText("Repair: Hold new messages back").waitFor();
         page.evaluate("location.hash = 'play2-LoseAValue-0'");
         frames.first().locator(".puzzle-goal:focus").waitFor();
-        require(frames.last().textContent().contains("Hold new messages back"), "has replaced the other puzzle");
+        assertTrue(frames.last().textContent().contains("Hold new messages back"), "has replaced the other puzzle");
     }
 
     private static void pressShowMe(Page page, int times) {
@@ -280,14 +291,12 @@ record PuzzleTest(Visitor visitor, Exhibition exhibition, Path root) {
         }
     }
 
-    private int compressedSizeOf(String... files) {
+    private int compressedSizeOf(String... files) throws IOException {
         var compressed = new ByteArrayOutputStream();
         try (var gzip = new GZIPOutputStream(compressed)) {
             for (String file : files) {
-                Files.copy(exhibition.book().resolve(file), gzip);
+                Files.copy(Visitor.book().resolve(file), gzip);
             }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return compressed.size();
     }

@@ -1,10 +1,8 @@
 package browser;
 
-import static browser.Visitor.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
@@ -17,9 +15,19 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 
 /** Tests the scenarios in the chapters. */
-record ScenarioTest(Visitor visitor, Exhibition exhibition) {
+@Tag(Visitor.TAG)
+@Order(2)
+class ScenarioTest {
     private static final List<String> CHAPTERS = List.of(
             "3b",
             "3c",
@@ -38,53 +46,37 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
             "9a",
             "9b",
             "9c");
-    private static final List<String> SAMPLE_CHAPTERS = List.of("3c", "9c");
     private static final int PHONE_WIDTH = 400;
     private static final int MAX_BYTES = 500_000;
     private static final String WATERMARK_PAGE = "5c-watermark.html";
     private static final Pattern WATERMARK_ROW =
             Pattern.compile("(?s)watermark (\\d+)\\s*clock\\s*(\\d+).*promisedTime\\s*(\\d+)");
 
-    void run(boolean isFullRun) {
-        try (BrowserContext context = visitor.context(PHONE_WIDTH)) {
-            Page page = context.newPage();
-            for (String chapter : isFullRun ? CHAPTERS : SAMPLE_CHAPTERS) {
-                visitor.test("the scenario of " + chapter + " shows every step", page, _ -> walk(page, chapter));
-            }
-            visitor.test("a scenario's switch keeps the step, by keyboard", page, this::compare);
-            visitor.test("the scenario of 3d draws a grid and a star", page, this::compareShapes);
-            visitor.test("a scenario shows the terms and values that it is about", page, this::readValues);
-            visitor.test("a scenario's watermark follows its clock at every event", page, this::followWatermark);
-            visitor.test("a scenario's step ends in the state of its caption", page, this::countLists);
-            visitor.test("the scenario of 4 asks what this read will return", page, this::predictRead);
-            visitor.test("a scenario plays one step and stops", page, this::play);
-            visitor.test("a scenario asks before its decisive step, and prints that step", page, this::predict);
-            page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
-            visitor.test("a scenario plays with reduced motion", page, this::play);
-        }
-        var withoutScripts = new Browser.NewContextOptions().setJavaScriptEnabled(false);
-        try (BrowserContext context = exhibition.browser().newContext(withoutScripts)) {
-            visitor.test(
-                    "a scenario's section has a picture without JavaScript", context.newPage(), this::findPictures);
-        }
+    @RegisterExtension
+    final Visitor visitor = new Visitor(PHONE_WIDTH);
+
+    static List<String> chapters() {
+        return Matrix.named(CHAPTERS, "3c", "9c");
     }
 
-    private void walk(Page page, String chapter) throws Visitor.Wrong {
-        page.navigate(exhibition.address(chapter + ".html"));
+    @ParameterizedTest
+    @MethodSource("chapters")
+    void aScenarioShowsEveryStep(String chapter, Page page) {
+        page.navigate(visitor.address(chapter + ".html"));
         List<Locator> recordings = page.locator("script.recording").all();
-        require(!recordings.isEmpty(), "has no scenario");
+        assertTrue(!recordings.isEmpty(), "has no scenario");
         for (Locator recording : recordings) {
             long bytes =
                     recording.textContent().getBytes(UTF_8).length + sizeOf("scenario.js") + sizeOf("scenario.css");
-            require(bytes <= MAX_BYTES, "adds " + bytes + " bytes to the chapter");
+            assertTrue(bytes <= MAX_BYTES, "adds " + bytes + " bytes to the chapter");
             walk(recording.locator("+ .scenario-player"));
         }
         Object fits = page.evaluate("document.documentElement.scrollWidth <= document.documentElement.clientWidth");
-        require(Boolean.TRUE.equals(fits), "is wider than the window");
+        assertTrue(Boolean.TRUE.equals(fits), "is wider than the window");
         visitor.requireAccessible(page);
     }
 
-    private static void walk(Locator player) throws Visitor.Wrong {
+    private static void walk(Locator player) {
         Locator caption = player.locator(".scenario-captions p:visible");
         var endings = new HashSet<String>();
         for (Locator option : player.locator(".scenario-switch input").all()) {
@@ -95,32 +87,34 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
                 step.click();
                 captions.add(caption.textContent());
             }
-            require(captions.size() == steps.size(), "has " + steps.size() + " steps, but shows only " + captions);
+            assertTrue(captions.size() == steps.size(), "has " + steps.size() + " steps, but shows only " + captions);
             endings.add(caption.textContent());
         }
-        require(endings.size() == 2, "should have two endings, but has " + endings);
+        assertTrue(endings.size() == 2, "should have two endings, but has " + endings);
     }
 
-    private void compare(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("3c.html"));
+    @Test
+    void aScenariosSwitchKeepsTheStepByKeyboard(Page page) {
+        page.navigate(visitor.address("3c.html"));
         page.getByLabel("Result of step 4").press("Enter");
         requireShown(page, "n2 returns only 7", List.of("7"));
         page.locator(".scenario-player .scenario-switch :checked").press("ArrowRight");
         requireShown(page, "n2 returns 7 and 9", List.of("7", "9"));
         page.locator(".scenario-player").getByLabel("Position in the run").press("Home");
         requireShown(page, "A client broadcasts 7", List.of());
-        require(!caption(page).contains("All three nodes get it"), "states the outcome before it has happened");
+        assertTrue(!caption(page).contains("All three nodes get it"), "states the outcome before it has happened");
     }
 
-    private void compareShapes(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("3d.html"));
-        require(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 4.0, 4.0, 5.7)), "shows no grid");
+    @Test
+    void theScenarioOf3dDrawsAGridAndAStar(Page page) {
+        page.navigate(visitor.address("3d.html"));
+        assertTrue(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 4.0, 4.0, 5.7)), "shows no grid");
         page.getByLabel("Result of step 1").click();
-        require(page.locator(".server .tinted").count() == 19, "does not colour the nodes that have the value");
+        assertTrue(page.locator(".server .tinted").count() == 19, "does not colour the nodes that have the value");
         page.getByLabel("Result of step 2").click();
-        require(page.textContent(".scenario-counter").endsWith(" 112"), "does not count the messages");
+        assertTrue(page.textContent(".scenario-counter").endsWith(" 112"), "does not count the messages");
         page.locator(".scenario-switch input").last().check();
-        require(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 1.0, 1.0, 1.0)), "shows no star");
+        assertTrue(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 1.0, 1.0, 1.0)), "shows no star");
     }
 
     /** Returns how far some nodes are from n0 in the picture, to a tenth of the first one's distance. */
@@ -136,20 +130,22 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
                 .toList();
     }
 
-    private void readValues(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("8b.html"));
+    @Test
+    void aScenarioShowsTheTermsAndValuesThatItIsAbout(Page page) {
+        page.navigate(visitor.address("8b.html"));
         page.getByLabel("Result of step 3").last().click();
         Locator figure8 = page.locator(".cluster-map").last();
         List<String> terms = figure8.locator(".server:has-text('leader') .term").allTextContents();
-        require(terms.equals(List.of("term 4", "term 3")), "the two leaders of figure 8 show " + terms);
+        assertTrue(terms.equals(List.of("term 4", "term 3")), "the two leaders of figure 8 show " + terms);
 
-        page.navigate(exhibition.address("9b.html"));
+        page.navigate(visitor.address("9b.html"));
         page.getByLabel("Result of step 5").click();
-        require(page.textContent(".node-rows").contains("\"aa\""), "9b does not show the value of key 0");
+        assertTrue(page.textContent(".node-rows").contains("\"aa\""), "9b does not show the value of key 0");
     }
 
-    private void followWatermark(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address(WATERMARK_PAGE));
+    @Test
+    void aScenariosWatermarkFollowsItsClockAtEveryEvent(Page page) {
+        page.navigate(visitor.address(WATERMARK_PAGE));
         page.locator(".scenario-switch input").last().check();
         var watermarks = new TreeSet<Integer>();
         Locator position = page.locator(".scenario-player").getByLabel("Position in the run");
@@ -157,36 +153,41 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
             page.getByLabel("Next event").dispatchEvent("click");
             for (String row : page.locator(".scenario-player .node-row").allInnerTexts()) {
                 Matcher shown = WATERMARK_ROW.matcher(row);
-                require(shown.find(), "shows " + row);
+                assertTrue(shown.find(), "shows " + row);
                 int watermark = Integer.parseInt(shown.group(1));
                 int stableTime = Math.min(Integer.parseInt(shown.group(2)), Integer.parseInt(shown.group(3)));
-                require(watermark == 2 * (stableTime + 1), "shows " + row);
+                assertTrue(watermark == 2 * (stableTime + 1), "shows " + row);
                 watermarks.add(watermark);
             }
         }
-        require(watermarks.size() > 1, "the watermark stays at " + watermarks);
+        assertTrue(watermarks.size() > 1, "the watermark stays at " + watermarks);
     }
 
-    private void countLists(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("8e.html"));
+    @Test
+    void aScenariosStepEndsInTheStateOfItsCaption(Page page) {
+        page.navigate(visitor.address("8e.html"));
         Locator player = page.locator(".scenario-player").first();
         player.getByLabel("Result of step 2").click();
-        require(player.locator(".current").innerText().contains("The three switch"), "has another caption");
+        assertTrue(player.locator(".current").innerText().contains("The three switch"), "has another caption");
         int lists =
                 player.locator(".node-row:has([data-field]:has-text('n1b'))").count();
-        require(lists == 3, lists + " nodes have the list of five");
+        assertTrue(lists == 3, lists + " nodes have the list of five");
     }
 
-    private void predictRead(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("4.html"));
+    @Test
+    void theScenarioOf4AsksWhatThisReadWillReturn(Page page) {
+        page.navigate(visitor.address("4.html"));
         page.locator(".scenario-switch input").last().check();
         page.getByLabel("Result of step 3").click();
         page.getByText("Play step 4").click();
-        require(caption(page).contains("Will this read include both adds?"), "asks: " + caption(page));
+        assertTrue(caption(page).contains("Will this read include both adds?"), "asks: " + caption(page));
     }
 
-    private void play(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("3c.html"));
+    @ParameterizedTest
+    @EnumSource(names = {"NO_PREFERENCE", "REDUCE"})
+    void aScenarioPlaysOneStepAndStops(ReducedMotion motion, Page page) {
+        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(motion));
+        page.navigate(visitor.address("3c.html"));
         page.locator(".scenario-player .player select").selectOption("16");
         page.getByText("Play step 1").click();
         page.locator(".scenario-player .player .toggle:text-is('Play')").waitFor();
@@ -194,11 +195,12 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
         page.getByText("Play step 2").click();
         page.locator(".scenario-player .player .toggle:text-is('Play')").waitFor();
         requireShown(page, "A partition cuts n2 off", List.of("7"));
-        require(page.locator(".severed").count() > 0, "shows no partition at the end of step 2");
+        assertTrue(page.locator(".severed").count() > 0, "shows no partition at the end of step 2");
     }
 
-    private void predict(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address(WATERMARK_PAGE));
+    @Test
+    void aScenarioAsksBeforeItsDecisiveStepAndPrintsThatStep(Page page) {
+        page.navigate(visitor.address(WATERMARK_PAGE));
         Locator player = page.locator(".scenario-player");
         player.locator("select").selectOption("64");
         for (int design = 0; design < 2; design++) {
@@ -211,15 +213,17 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
         }
         player.getByLabel("Result of step 4").click();
         page.evaluate("dispatchEvent(new Event('beforeprint'))");
-        require(caption(page).contains("n0 returns nothing"), "prints " + caption(page));
-        require(player.locator(".entry.beyond-watermark").count() > 0, "draws no watermark");
-        require(page.locator("li > details:not([open])").count() == 0, "prints no answers");
+        assertTrue(caption(page).contains("n0 returns nothing"), "prints " + caption(page));
+        assertTrue(player.locator(".entry.beyond-watermark").count() > 0, "draws no watermark");
+        assertTrue(page.locator("li > details:not([open])").count() == 0, "prints no answers");
     }
 
-    private void findPictures(Page page) throws Visitor.Wrong {
+    @Test
+    void aScenariosSectionHasAPictureWithoutJavaScript() {
+        Page page = visitor.pageWithoutScripts();
         for (String chapter : CHAPTERS) {
-            page.navigate(exhibition.address(chapter + ".html"));
-            require(
+            page.navigate(visitor.address(chapter + ".html"));
+            assertTrue(
                     page.locator(".sect1:has(.scenario) .imageblock svg")
                             .first()
                             .isVisible(),
@@ -227,11 +231,11 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
         }
     }
 
-    private static void requireShown(Page page, String words, List<String> valuesOfN2) throws Visitor.Wrong {
-        require(caption(page).contains(words), "has the caption: " + caption(page));
+    private static void requireShown(Page page, String words, List<String> valuesOfN2) {
+        assertTrue(caption(page).contains(words), "has the caption: " + caption(page));
         List<String> shown =
                 page.locator(".scenario-player .node-row[data-node=n2] .cell").allTextContents();
-        require(shown.equals(valuesOfN2), "shows " + shown + " at n2 instead of " + valuesOfN2);
+        assertTrue(shown.equals(valuesOfN2), "shows " + shown + " at n2 instead of " + valuesOfN2);
     }
 
     private static String caption(Page page) {
@@ -239,6 +243,6 @@ record ScenarioTest(Visitor visitor, Exhibition exhibition) {
     }
 
     private long sizeOf(String file) {
-        return new File(URI.create(exhibition.address(file))).length();
+        return new File(URI.create(visitor.address(file))).length();
     }
 }

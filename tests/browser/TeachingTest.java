@@ -1,18 +1,28 @@
 package browser;
 
-import static browser.Visitor.require;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.Margin;
 import com.microsoft.playwright.options.Media;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import testing.FullRun;
+import testing.Matrix;
 
 /** Tries what a teacher takes into the room: the slides and the cheat sheet. */
-record TeachingTest(Visitor visitor, Exhibition exhibition) {
+@Tag(Visitor.TAG)
+@Order(2)
+class TeachingTest {
     private static final int PROJECTOR_WIDTH = 1280;
     private static final int PROJECTOR_HEIGHT = 720;
     private static final int SLIDE_HEIGHT = 676;
@@ -52,32 +62,30 @@ record TeachingTest(Visitor visitor, Exhibition exhibition) {
         """;
     private static final List<String> PLANS = List.of("three-hours", "afternoon", "raft");
 
-    void run(boolean isFullRun) {
-        try (BrowserContext context = visitor.context(PROJECTOR_WIDTH)) {
-            Page page = context.newPage();
-            page.setViewportSize(PROJECTOR_WIDTH, PROJECTOR_HEIGHT);
-            for (String plan : isFullRun ? PLANS : PLANS.subList(0, 1)) {
-                visitor.test(
-                        "a clicker moves through the slides of " + plan, page, _ -> present(page, plan, isFullRun));
-            }
-            if (isFullRun) {
-                visitor.test("the slides follow the speaker's window, and print", page, this::speak);
-                visitor.test("a crowded puzzle stays readable on a slide", page, this::crowd);
-            }
-            visitor.test("the cheat sheet prints on one page", page, this::print);
-        }
+    @RegisterExtension
+    final Visitor visitor = new Visitor(PROJECTOR_WIDTH);
+
+    @BeforeEach
+    void useAProjector(Page page) {
+        page.setViewportSize(PROJECTOR_WIDTH, PROJECTOR_HEIGHT);
+    }
+
+    static List<String> plans() {
+        return Matrix.named(PLANS, PLANS.getFirst());
     }
 
     /** Returns the number of slides. */
     private int open(Page page, String plan) {
-        page.navigate(exhibition.address("teaching.html"));
+        page.navigate(visitor.address("teaching.html"));
         page.locator(".sect1:has(#" + plan + ") a:text-is('Show as slides')").click();
         page.getByText("slide 1 of").waitFor();
         page.waitForLoadState();
         return page.locator(".slide").count();
     }
 
-    private void present(Page page, String plan, boolean isFullRun) throws Visitor.Wrong {
+    @ParameterizedTest
+    @MethodSource("plans")
+    void aClickerMovesThroughTheSlides(String plan, Page page) {
         int slides = open(page, plan);
         Locator shown = page.locator("section:not([inert]) .slide");
         for (int slide = 1; slide <= slides; slide++) {
@@ -90,13 +98,13 @@ record TeachingTest(Visitor visitor, Exhibition exhibition) {
                         .last()
                         .click();
                 requireFitsAndIsReadable(player, name);
-                if (isFullRun) {
+                if (Matrix.isFullRun()) {
                     playToTheEnd(player, name);
                 }
             } else {
-                require(!shown.innerText().isBlank(), name + " is empty");
-                require(shown.evaluate(OUTSIDE).equals(0), name + " is cut off");
-                if (isFullRun && shown.locator("pre").count() > 0) {
+                assertTrue(!shown.innerText().isBlank(), name + " is empty");
+                assertTrue(shown.evaluate(OUTSIDE).equals(0), name + " is cut off");
+                if (Matrix.isFullRun() && shown.locator("pre").count() > 0) {
                     requireReadable(shown.locator("pre"), name);
                 }
             }
@@ -106,7 +114,7 @@ record TeachingTest(Visitor visitor, Exhibition exhibition) {
     }
 
     /** Shows each step of a scenario, or wins a puzzle. */
-    private static void playToTheEnd(Locator player, String name) throws Visitor.Wrong {
+    private static void playToTheEnd(Locator player, String name) {
         for (Locator step : player.locator(".scenario-steps [aria-current]").all()) {
             step.click();
             requireFitsAndIsReadable(player, name);
@@ -117,33 +125,37 @@ record TeachingTest(Visitor visitor, Exhibition exhibition) {
                 player.locator("button:text-is('Show me')").click();
                 requireFitsAndIsReadable(player, name);
             }
-            require(verdict.isVisible(), "the puzzle of " + name + " cannot be won");
+            assertTrue(verdict.isVisible(), "the puzzle of " + name + " cannot be won");
         }
     }
 
     /** Lets n1 win an election in the puzzle of 8b, which leaves four long messages in flight. */
-    private void crowd(Page page) throws Visitor.Wrong {
+    @Test
+    @FullRun
+    void aCrowdedPuzzleStaysReadableOnASlide(Page page) {
         page.setViewportSize(PROJECTOR_WIDTH, SLIDE_HEIGHT);
-        page.navigate(exhibition.address("8b.html") + "?only=puzzle");
+        page.navigate(visitor.address("8b.html") + "?only=puzzle");
         Locator player = page.locator("html");
         player.getByLabel("n1: Time out").click();
         player.getByLabel("n1 → n0 request_vote").click();
-        require(player.locator("button:text-is('Deliver')").count() == 4, "the puzzle is not crowded");
+        assertTrue(player.locator("button:text-is('Deliver')").count() == 4, "the puzzle is not crowded");
         requireFitsAndIsReadable(player, "the puzzle");
     }
 
-    private static void requireFitsAndIsReadable(Locator player, String name) throws Visitor.Wrong {
+    private static void requireFitsAndIsReadable(Locator player, String name) {
         Object overflow = player.evaluate(OVERFLOW);
-        require(overflow.equals(0), "the player of " + name + " is " + overflow + " px too high");
+        assertTrue(overflow.equals(0), "the player of " + name + " is " + overflow + " px too high");
         requireReadable(player.locator("body"), name);
     }
 
-    private static void requireReadable(Locator text, String name) throws Visitor.Wrong {
+    private static void requireReadable(Locator text, String name) {
         double pixels = ((Number) text.evaluate(TEXT_SIZE)).doubleValue();
-        require(pixels >= MIN_TEXT_PIXELS, "the text of %s has only %.1f px".formatted(name, pixels));
+        assertTrue(pixels >= MIN_TEXT_PIXELS, "the text of %s has only %.1f px".formatted(name, pixels));
     }
 
-    private void speak(Page page) throws Visitor.Wrong {
+    @Test
+    @FullRun
+    void theSlidesFollowTheSpeakersWindowAndPrint(Page page) {
         int slides = open(page, PLANS.getFirst());
         try (Page speaker = page.waitForPopup(() -> page.keyboard().press("N"))) {
             speaker.getByText("slide 1 of").waitFor();
@@ -152,15 +164,15 @@ record TeachingTest(Visitor visitor, Exhibition exhibition) {
             page.getByText("slide 2 of").waitFor();
             page.keyboard().press("ArrowRight");
             speaker.getByText("slide 3 of").waitFor();
-            require(speaker.locator(".notes").first().isVisible(), "the speaker has no notes");
-            require(!page.locator(".notes").first().isVisible(), "the class sees the notes");
+            assertTrue(speaker.locator(".notes").first().isVisible(), "the speaker has no notes");
+            assertTrue(!page.locator(".notes").first().isVisible(), "the class sees the notes");
             for (Page window : List.of(page, speaker)) {
                 long pages = pagesIn(window.pdf(new Page.PdfOptions().setPreferCSSPageSize(true)));
-                require(pages == slides, slides + " slides print on " + pages + " pages");
+                assertTrue(pages == slides, slides + " slides print on " + pages + " pages");
             }
             speaker.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
             Locator puzzle = speaker.frameLocator("iframe[src$=puzzle]").locator(".puzzle-player");
-            require(puzzle.isVisible(), "a puzzle prints as an empty page");
+            assertTrue(puzzle.isVisible(), "a puzzle prints as an empty page");
         }
     }
 
@@ -168,13 +180,14 @@ record TeachingTest(Visitor visitor, Exhibition exhibition) {
         return PDF_PAGE.matcher(new String(pdf, ISO_8859_1)).results().count();
     }
 
-    private void print(Page page) throws Visitor.Wrong {
-        page.navigate(exhibition.address("cheat-sheet.html"));
+    @Test
+    void theCheatSheetPrintsOnOnePage(Page page) {
+        page.navigate(visitor.address("cheat-sheet.html"));
         var margin = new Margin().setTop("1cm").setRight("1cm").setBottom("1cm").setLeft("1cm");
         for (String paper : List.of("A4", "Letter")) {
             byte[] pdf = page.pdf(new Page.PdfOptions().setFormat(paper).setMargin(margin));
             long pages = pagesIn(pdf);
-            require(pages == 1, "takes " + pages + " pages of " + paper);
+            assertTrue(pages == 1, "takes " + pages + " pages of " + paper);
         }
     }
 }

@@ -9,6 +9,8 @@
  *   <li>{@link testing.FullRun}: a long test that only the full run makes. The gate must have another test of the same
  *       feature. A parameterised test chooses the gate's rows with {@link testing.Matrix}.
  *   <li>{@link testing.RealTime}: a long test that mostly waits for brokers or other processes.
+ *   <li>{@code @Tag("browser")}: the test needs Chromium. It is in {@code tests/browser}, which only {@code test-book}
+ *       runs.
  *   <li>{@code @Order(1)}: the class starts early, because it is among the slowest.
  *   <li>{@code @Isolated}: the class has its JVM to itself, for example because it sets system properties. Its long
  *       tests run in the JVM of the real-time tests.
