@@ -168,7 +168,6 @@ public final class WorkloadCheck {
             return List.of(firstTrial().with(Arguments.parse("", options)));
         }
         try {
-
             boolean hasOwnLimits = !firstTrial()
                     .limits()
                     .equals(runs.target().trials(runs.options()).getFirst().limits());

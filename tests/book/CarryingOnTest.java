@@ -8,7 +8,6 @@ import bench.checker.Anomaly;
 import bench.run.Arguments;
 import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.ProcessRun;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -24,6 +23,7 @@ import node.Node;
 import node.Notice;
 import node.Request;
 import org.junit.jupiter.api.Test;
+import testing.Runs;
 
 /** The example workload, and the Python node of docs/other-languages.adoc, tell a correct node from a wrong one. */
 class CarryingOnTest {
@@ -106,7 +106,7 @@ class CarryingOnTest {
 
     private static Outcome run(Path python) {
         var options = Arguments.parse("-w unique-ids --node-count 2 --rate 200 --time-limit 0.2", List.of());
-        return ProcessRun.run(
+        return Runs.asProcesses(
                 List.of("python3", python.toAbsolutePath().toString()), new Trial(options, Limits.NONE), 1);
     }
 

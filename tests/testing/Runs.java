@@ -1,9 +1,11 @@
 package testing;
 
+import bench.backend.WireListener;
 import bench.checker.Anomaly;
 import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Outcome;
+import bench.run.ProcessRun;
 import bench.run.Simulation;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -12,6 +14,7 @@ import bench.source.Nodes;
 import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import node.Node;
@@ -40,6 +43,12 @@ public final class Runs {
 
     public static Outcome simulate(Supplier<Node> nodes, Trial trial, long seed, Recorder recorder) {
         return new Simulation(nodes, trial, seed).recordedBy(recorder).run();
+    }
+
+    /** @param command starts one node */
+    public static Outcome asProcesses(List<String> command, Trial trial, long seed) {
+        return ProcessRun.unlessInterrupted(command, trial, seed, WireListener.NONE, Optional.empty())
+                .orElseThrow();
     }
 
     /** Parses options such as {@code -w echo --rate 5}. The trial has no limits. */

@@ -45,8 +45,7 @@ record Reproduction(String options, Trial trial, long seed, Anomaly anomaly) {
         return verify(nodes, inWholeMillis(exact), shrunk.seed(), anomaly)
                 .or(() -> verify(nodes, exact, shrunk.seed(), anomaly))
                 .map(found -> found.simplified(nodes, Reproduction::withoutStrictness))
-                // The shrinker makes the stores current where it can, but a test is shorter with their normal
-                // behaviour.
+                // The shrinker makes the stores current where it can, but a test is shorter without that.
                 .map(found -> found.simplified(nodes, Trial::withStaleStores));
     }
 

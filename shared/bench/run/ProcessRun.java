@@ -33,32 +33,23 @@ public final class ProcessRun {
     }
 
     /**
+     * Makes a run with a trace, and reports log lines and messages to {@code listener} as they happen.
+     *
      * @param command starts a node: a program and its arguments
      * @param seed decides what clients ask for and whom partitions cut. Latencies, and which of its old states seq-kv or lww-kv
      *     shows, depend on the moment too; and when things happen is up to the machine
-     */
-    public static Outcome run(List<String> command, Trial trial, long seed) {
-        var outcome = unlessInterrupted(command, trial, seed, WireListener.NONE, Optional.empty());
-        Children.requireToLive();
-        return outcome.orElseThrow();
-    }
-
-    /**
-     * As {@link #run}, and reports log lines and messages to {@code listener} as they happen.
-     *
      * @param waitFactor see {@link WorkloadRun#lengthenFinalWait}
      * @return nothing where the bench is ending: it has killed the nodes, and nothing true is left to be said of them
      */
     public static Optional<Outcome> unlessInterrupted(
             List<String> command, Trial trial, long seed, WireListener listener, Optional<DoubleSupplier> waitFactor) {
-
         long limitBytes = Math.min(MAX_TRACE_BYTES, Runtime.getRuntime().maxMemory() / 8);
         var trace = Trace.fromWire(limitBytes);
         trace.subscribe(listener::observe);
         return run(command, trial, seed, listener, trace, waitFactor).map(outcome -> outcome.with(trace));
     }
 
-    /** As {@link #run}, but records no trace, which would slow down a measurement of throughput. */
+    /** Makes a run without a trace, which would slow down a measurement of throughput. */
     public static Outcome untraced(List<String> command, Trial trial, long seed) {
         var outcome = run(command, trial, seed, WireListener.NONE, Recorder.NONE, Optional.empty());
         Children.requireToLive();

@@ -162,15 +162,6 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
     }
 
     /**
-     * Why {@code jbang run} would fail with this source, though it can be judged: a sentence for each thing to be changed.
-     *
-     * @param shared the folder that the kernel is in
-     */
-    public List<String> refusedByJBang(Path shared) throws SourceProblem {
-        return StockJBang.refusals(this, Compilation.of(this), shared, true);
-    }
-
-    /**
      * The class whose main method makes this source a program.
      *
      * @param classes what it was compiled to: class files by class name

@@ -21,7 +21,6 @@ import bench.run.Arguments;
 import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
-import bench.run.ProcessRun;
 import bench.run.Trial;
 import bench.workload.Options;
 import java.io.File;
@@ -40,6 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import testing.RealTime;
+import testing.Runs;
 
 /**
  * Wrong nodes run as processes and are explained from their messages alone. The runs are in real
@@ -240,7 +240,7 @@ class PythonNodesTest {
                 Path.of("tests", "bench", "explain", "python", name + ".py").toAbsolutePath();
         List<String> command = List.of("python3", "-B", script.toString());
         for (long seed = 1; seed <= 5; seed++) {
-            Outcome outcome = ProcessRun.run(command, trial, seed);
+            Outcome outcome = Runs.asProcesses(command, trial, seed);
             List<Anomaly> expected = outcome.anomalies().stream()
                     .filter(anomaly -> EXPECTED.contains(anomaly.type()))
                     .toList();

@@ -13,7 +13,7 @@ final class EndlessBench {
         var main = Thread.currentThread();
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> joinForAMoment(main)));
         var arguments = System.getProperty("arguments", "--node-count 3");
-        var outcome = ProcessRun.run(
+        var outcome = ProcessRun.untraced(
                 List.of(command),
                 Runs.trial("-w echo --time-limit 3600 " + arguments).with(new Ping.Load()),
                 1);

@@ -14,7 +14,6 @@ import bench.checker.Symptom;
 import bench.run.Liveness;
 import bench.run.Outcome;
 import bench.run.ProcessFaults;
-import bench.run.ProcessRun;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.workload.Options;
@@ -35,6 +34,7 @@ import sim.event.Event;
 import sim.fault.Fault;
 import testing.Jvm;
 import testing.RealTime;
+import testing.Runs;
 
 /** Faults, liveness and slow starts, with nodes that are real processes. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -43,7 +43,8 @@ class ProcessFaultsTest {
     private Path folder;
 
     private static Outcome ping(List<String> command, String arguments) {
-        return ProcessRun.run(command, trial("-w echo --rate 100 " + arguments).with(new Ping.Load()), 1);
+        return Runs.asProcesses(
+                command, trial("-w echo --rate 100 " + arguments).with(new Ping.Load()), 1);
     }
 
     private static List<String> anomalyTypes(Outcome outcome) {
@@ -84,7 +85,7 @@ class ProcessFaultsTest {
     void aCounterInMemoryRepeatsItsIdsAfterAKill() throws IOException {
         List<String> node = node(":", "generate) n=$((n + 1)); reply generate_ok \",\\\"id\\\":$n\" ;;");
         Trial trial = trial("-w unique-ids --node-count 1 --rate 100 --time-limit 5 --nemesis kill");
-        Outcome outcome = ProcessRun.run(node, trial, 1);
+        Outcome outcome = Runs.asProcesses(node, trial, 1);
         assertEquals(List.of("duplicated"), anomalyTypes(outcome));
     }
 
@@ -140,7 +141,7 @@ class ProcessFaultsTest {
         String onEcho = "n=$((n + 1)); if [ $me = n0 ] || [ $n -le 3 ]; then seq 100 >&2; " + Script.ECHO
                 + "; else echo stuck >&2; fi";
         Trial trial = trial("-w echo --node-count 2 --rate 100 --time-limit 2").strict();
-        Outcome outcome = ProcessRun.run(Script.onEcho(folder, onEcho), trial.with(new Ping.Load()), 1);
+        Outcome outcome = Runs.asProcesses(Script.onEcho(folder, onEcho), trial.with(new Ping.Load()), 1);
         assertEquals(Liveness.UNRESPONSIVE, outcome.gravest().type());
         assertContains(outcome.gravest().text(), " at n1 ");
         assertContains(outcome.anomalies().getLast().text(), "n1 stopped replying", "99\n100\nstuck");

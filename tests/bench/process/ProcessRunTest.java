@@ -33,7 +33,7 @@ class ProcessRunTest {
     private static Path folder;
 
     private static Outcome run(List<String> command, String arguments) {
-        return ProcessRun.run(
+        return Runs.asProcesses(
                 command, Runs.trial("-w echo --rate 100 " + arguments).with(new Ping.Load()), 1);
     }
 

@@ -165,7 +165,6 @@ class ExplorerTest {
         }
 
         Optional<History<?>> run(Scheduler scheduler) {
-
             var history = new Simulation(nodes, trial, 1).explore(scheduler).map(Outcome::history);
             history.ifPresent(done -> assertEquals(
                     trial.schedule().orElseThrow().operations(),
