@@ -100,6 +100,9 @@ final class StartCommand extends Verb {
                     + (assignment == null ? "course" : "course and the assignment") + ". The previous versions are in "
                     + result.backups() + ".");
         }
+        if (!result.upgraded().isEmpty()) {
+            print("Changed the version of Jackson to the course's in " + listed(result.upgraded()) + ".");
+        }
         if (!result.pomAdditions().isEmpty()) {
             print("");
             result.pomAdditions().forEach(this::print);

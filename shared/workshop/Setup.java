@@ -1,8 +1,10 @@
 package workshop;
 
+import bench.source.JacksonVersion;
 import bench.support.CourseAddress;
 import bench.support.UserError;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -22,18 +24,20 @@ import workshop.exercise.Exercise;
  * <p>The exercises, the given code and the example test belong to the learner, and are written only if they are missing.
  * So does {@code pom.xml}, once the learner has changed it. The kernel's sources, the launchers and the assignment are
  * copies that must match their originals. If one differs, it is moved to {@code .workshop/replaced} first, in case the
- * learner edited it.
+ * learner edited it. In the learner's own files, only the version of Jackson changes, to that of the kernel.
  */
 public final class Setup {
     private static final Path TEMPLATES = Path.of("challenges", "exercises", "workspace");
     private static final List<Path> KERNEL = List.of(Path.of("shared", "node"), Path.of("shared", "kv"));
     private static final List<String> COURSE_FOLDERS = List.of("challenges", "docs", "shared", "tests");
+    private static final List<String> LEARNERS_FILES = List.of("pom.xml", "src", "given", "test", "versions");
 
     /**
      * What a run of the setup did. Paths are relative to the workspace.
      *
      * @param created the files that were missing
      * @param replaced the copies of the course's files that were out of date or edited
+     * @param upgraded the learner's files that named another version of Jackson
      * @param isReconnected whether the workspace pointed to a course in another place
      * @param pomAdditions lines that tell the learner what the pom lacks; empty if it lacks nothing
      */
@@ -42,6 +46,7 @@ public final class Setup {
             boolean isNew,
             List<Path> created,
             List<Path> replaced,
+            List<Path> upgraded,
             boolean isReconnected,
             List<String> pomAdditions) {
         /** The folder that holds the previous versions of the replaced files. */
@@ -117,11 +122,13 @@ public final class Setup {
         for (var part : KERNEL) {
             refreshSources(course.resolve(part), folder.resolve(part));
         }
+        List<Path> upgraded = upgradeJackson();
         if (workspace.progressFile().contents() instanceof ProgressFile.Missing) {
             workspace.repairProgress();
             created.add(Path.of(ProgressFile.NAME));
         }
-        return new Result(workspace, isNew, List.copyOf(created), List.copyOf(replaced), isReconnected, pomAdditions);
+        return new Result(
+                workspace, isNew, List.copyOf(created), List.copyOf(replaced), upgraded, isReconnected, pomAdditions);
     }
 
     private void replaceUntouchedStarters() throws IOException {
@@ -183,10 +190,42 @@ public final class Setup {
     private List<String> updatePom() throws IOException {
         Path file = folder.resolve("pom.xml");
         createIfMissing(file, template("pom.xml"));
-        if (WorkspacePom.read(file).isEarlierTemplate()) {
+        if (WorkspacePom.read(file).isOneOf(template("earlier-poms.txt").lines().toList())) {
             refresh(file, template("pom.xml"));
         }
         return WorkspacePom.read(file).advice();
+    }
+
+    /** Returns the files that changed. ISO 8859-1 keeps all their other bytes, whatever their encoding is. */
+    private List<Path> upgradeJackson() throws IOException {
+        String version = JacksonVersion.in(template("pom.xml"));
+        var upgraded = new ArrayList<Path>();
+        for (Path file : learnersFiles()) {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            if (TextFiles.update(file, JacksonVersion.replace(text, version).getBytes(StandardCharsets.ISO_8859_1))) {
+                upgraded.add(folder.relativize(file));
+            }
+        }
+        return List.copyOf(upgraded);
+    }
+
+    private List<Path> learnersFiles() throws IOException {
+        var files = new ArrayList<Path>();
+        for (Path top : LEARNERS_FILES.stream()
+                .map(folder::resolve)
+                .filter(Files::exists)
+                .toList()) {
+            try (Stream<Path> below = Files.walk(top)) {
+                below.filter(file -> file.toString().endsWith(".java") || file.endsWith("pom.xml"))
+                        .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
+                        .filter(file -> file.toFile().length() <= TextFiles.MAX_BYTES)
+                        .sorted()
+                        .forEach(files::add);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        }
+        return files;
     }
 
     private void requireOutsideCourseSources() throws IOException {

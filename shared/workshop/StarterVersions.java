@@ -1,5 +1,6 @@
 package workshop;
 
+import bench.source.JacksonVersion;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class StarterVersions {
 
     private StarterVersions() {}
 
-    /** Whether {@code text} is the exercise's starter, apart from white space at its ends. */
+    /** Whether {@code text} is the exercise's starter, apart from white space at its ends and Jackson's line. */
     public static boolean isUntouched(Exercise exercise, String text) {
         return matches(ExerciseSource.starter(exercise), text) || isReplaced(exercise, text);
     }
@@ -43,8 +44,8 @@ public final class StarterVersions {
     }
 
     private static boolean matches(String original, String text) {
-        String starter = original.strip();
-        String stripped = text.strip();
+        String starter = JacksonVersion.withoutLine(original).strip();
+        String stripped = JacksonVersion.withoutLine(text).strip();
         return stripped.equals(starter)
                 || REWORDINGS.stream()
                         .map(rewording -> starter.replace(rewording.current(), rewording.earlier()))

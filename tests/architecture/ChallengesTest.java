@@ -76,7 +76,7 @@ class ChallengesTest {
         var expected = Stream.of(
                         "///usr/bin/env true; exec \"$(dirname \"$0\")/../jbang\" run \"$0\" \"$@\"",
                         "//JAVA 25+",
-                        "//DEPS tools.jackson.core:jackson-databind:3.3.0",
+                        Files.readAllLines(Path.of("shared/node/Json.java")).getFirst(),
                         "//SOURCES ../shared/node/package-info.java",
                         usesStores ? "//SOURCES ../shared/kv/package-info.java" : "")
                 .filter(line -> !line.isEmpty())

@@ -11,6 +11,7 @@ import static workshop.Workspaces.COURSE;
 import static workshop.Workspaces.exercise;
 
 import bench.check.Target;
+import bench.source.JacksonVersion;
 import bench.source.NodeSource;
 import bench.support.CourseAddress;
 import bench.support.UserError;
@@ -125,6 +126,32 @@ class SetupTest {
         String advice = String.join("\n", Setup.run(COURSE, temp).pomAdditions());
         assertEquals(changed, Files.readString(pom, ISO_8859_1));
         assertTrue(advice.contains("<source>given</source>") && advice.contains("simulator.jar"), advice);
+    }
+
+    @Test
+    void anotherVersionOfJacksonIsReplacedAndPassesStay() throws IOException {
+        Workspace workspace = Setup.run(COURSE, temp).workspace();
+        Path pom = temp.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom) + "<!-- café -->\r\n", ISO_8859_1);
+        Workspaces.write(workspace, "8b", ExerciseSource.solution(exercise("8b")));
+        Path kept = Files.createDirectories(temp.resolve("versions/8b/first")).resolve("Stage8b.java");
+        Files.writeString(
+                kept,
+                "\uFEFF" + Files.readString(workspace.file(exercise("8b"))).replace("\n", "\r\n"));
+        var current = Workspaces.snapshot(temp);
+        List<Path> files = List.of(pom, workspace.file(exercise("8b")), temp.resolve("given/ElectionNode.java"), kept);
+        for (Path file : files) {
+            Files.writeString(file, JacksonVersion.replace(Files.readString(file, ISO_8859_1), "3.0.1"), ISO_8859_1);
+        }
+        Workspaces.recordPass(workspace, "8b");
+
+        assertEquals(
+                files.stream().map(temp::relativize).toList(),
+                Setup.run(COURSE, temp).upgraded());
+
+        assertEquals(Status.PASSED, workspace.status(exercise("8b")));
+        var upgraded = Workspaces.snapshot(temp);
+        files.forEach(file -> assertEquals(current.get(file), upgraded.get(file)));
     }
 
     @Test

@@ -8,11 +8,15 @@ import java.util.List;
 
 /** The SHA-256 hash that ties a pass to the code that passed. */
 public final class Fingerprint {
+    /** Every version of Jackson is hashed as this one, which the files of stored passes named. */
+    private static final String HASHED_JACKSON_VERSION = "3.3.0";
+
     private Fingerprint() {}
 
     /**
      * Hashes a source and the helper files that it names in {@code //SOURCES}. Paths, line endings, a byte order
-     * mark and blank lines at the end do not affect the result, so a pass survives a copy to another machine.
+     * mark and blank lines at the end do not affect the result, so a pass survives a copy to another machine. Nor
+     * does the version of Jackson, which {@code start} keeps up to date.
      */
     public static String of(NodeSource source) {
         var digest = sha256();
@@ -24,8 +28,8 @@ public final class Fingerprint {
     }
 
     private static void add(MessageDigest digest, NodeSource source) {
-        String text = source.text().replaceAll("\r\n?", "\n");
-        digest.update(text.stripTrailing().getBytes(StandardCharsets.UTF_8));
+        String text = source.text().replaceAll("\r\n?", "\n").stripTrailing();
+        digest.update(JacksonVersion.replace(text, HASHED_JACKSON_VERSION).getBytes(StandardCharsets.UTF_8));
         digest.update((byte) 0);
     }
 
