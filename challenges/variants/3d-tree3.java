@@ -1,6 +1,5 @@
 ///usr/bin/env true; exec "$(dirname "$0")/../../jbang" run "$0" "$@"
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../shared/node/*.java
 //SOURCES 3d-tree2.java
 //SOURCES 3d-grid.java

@@ -1,5 +1,4 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES ../../../shared/kv/*.java
 //SOURCES ReadThroughNode.java

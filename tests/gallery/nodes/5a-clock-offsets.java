@@ -1,6 +1,5 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../../../shared/node/*.java
 //SOURCES parts/BaseLogNode.java
 //MAIN LogNode
