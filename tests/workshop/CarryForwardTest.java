@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 import static workshop.Workspaces.exercise;
 
+import bench.source.JacksonVersion;
 import bench.source.SourceProblem;
 import bench.support.UserError;
 import java.io.IOException;
@@ -129,7 +130,8 @@ class CarryForwardTest {
 
         carryForward.apply(exercise("5b"));
 
-        assertEquals(header(ExerciseSource.starter(exercise("5b"))), header(Workspaces.read(workspace, "5b")));
+        String carried = JacksonVersion.withoutLine(Workspaces.read(workspace, "5b"));
+        assertEquals(header(ExerciseSource.starter(exercise("5b"))), header(carried));
         assertFalse(Workspaces.read(workspace, "5b").contains("Stage 5a"));
     }
 

@@ -150,7 +150,7 @@ class TraceTest {
             if (fate.getFirst().startsWith("lost")) lost++;
         }
         assertEquals(1, lines.size(), lines.toString());
-        assertTrue(lines.iterator().next().matches("3c-no-retry\\.java:3\\d"), lines.toString());
+        assertEquals("3c-no-retry.java:29", lines.iterator().next());
         assertTrue(lost > 10, lost + " lost");
     }
 
