@@ -2,6 +2,11 @@
 
 releases=${JBANG_RELEASES:-https://github.com/jbangdev/jbang/releases/download}
 copy_plugin=org.apache.maven.plugins:maven-dependency-plugin:3.9.0
+# The plugin's libraries for its other goals. Without what they depend on, Maven downloads 84 POMs instead of 191.
+unused_by_copy='org.apache.maven.reporting:maven-reporting-impl:4.0.0
+org.apache.maven.shared:maven-artifact-transfer:0.13.1
+org.apache.maven.shared:maven-dependency-analyzer:1.16.0
+org.apache.velocity.tools:velocity-tools-generic:3.1'
 
 # With an older JDK, which is enough for JBang itself, JBang can fetch a newer one.
 fetch_jdk() {
@@ -54,16 +59,25 @@ install_jbang() {
   publish "$work/lib" "$cache"
 }
 
+# Prints each line GROUP:ARTIFACT:VERSION of stdin as an XML element named $1, which also contains $2.
+as_elements() {
+  coordinates='<groupId>\1</groupId><artifactId>\2</artifactId><version>\3</version>'
+  sed -n "s|\(.*\):\(.*\):\(.*\)|<$1>$coordinates${2:-}</$1>|p"
+}
+
 with_maven() {
+  exclude_all='<exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>'
   cat >"$work/pom.xml" 2>/dev/null <<POM || no_space
 <project>
   <modelVersion>4.0.0</modelVersion><groupId>jbang</groupId><artifactId>jbang</artifactId><version>1</version>
   <packaging>pom</packaging>
   <build><plugins><plugin>
     <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+    <dependencies>
+$(echo "$unused_by_copy" | as_elements dependency "$exclude_all")
+    </dependencies>
     <configuration><artifactItems>
-$(sed -n 's|^[0-9a-f]*  \(.*\):\(.*\):\(.*\)|<artifactItem><groupId>\1</groupId><artifactId>\2</artifactId>\
-<version>\3</version></artifactItem>|p' "$checksums")
+$(sed -n 's/^[0-9a-f]*  //p' "$checksums" | as_elements artifactItem)
     </artifactItems></configuration>
   </plugin></plugins></build>
 </project>
