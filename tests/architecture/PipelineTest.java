@@ -45,11 +45,8 @@ class PipelineTest {
                 "bench.check.TracedRun",
                 "bench.debug.ReplayJvm",
                 "bench.explain.experiment.Replays",
-                "bench.regression.Reproduction",
-                "bench.run.MessageBudget"));
-        assertEquals(
-                expected,
-                usersOf("bench.run.(Simulation|MessageBudget|ProcessRun|ExternalRun|Preview).(run|explore|un)"));
+                "bench.regression.Reproduction"));
+        assertEquals(expected, usersOf("bench.run.(Simulation|ProcessRun|ExternalRun|Preview).(run|explore|un)"));
     }
 
     @Test

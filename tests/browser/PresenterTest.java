@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import testing.FullRun;
 
-/** Tests the slides' keys, and that the projector's window and the speaker's notes stay together. Loading a deck twice takes seconds, so only the full run has these tests. */
+/**
+ * Tests the slides' keys, and that the projector's window and the speaker's notes stay together. Loading a deck twice
+ * takes seconds, so only the full run has these tests.
+ */
 @FullRun
 @Tag(Visitor.TAG)
 @Order(2)
