@@ -190,7 +190,8 @@ public final class Setup {
     private List<String> updatePom() throws IOException {
         Path file = folder.resolve("pom.xml");
         createIfMissing(file, template("pom.xml"));
-        if (WorkspacePom.read(file).isOneOf(template("earlier-poms.txt").lines().toList())) {
+        if (WorkspacePom.read(file)
+                .isOneOf(template("earlier-poms.sha256").lines().toList())) {
             refresh(file, template("pom.xml"));
         }
         return WorkspacePom.read(file).advice();

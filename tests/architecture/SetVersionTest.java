@@ -46,7 +46,7 @@ class SetVersionTest {
         assertTrue(Files.readString(clone.resolve(TEMPLATES + "pom.xml")).contains("<version>9.1</version>"));
         assertEquals(
                 2,
-                Files.readAllLines(clone.resolve(TEMPLATES + "earlier-poms.txt"))
+                Files.readAllLines(clone.resolve(TEMPLATES + "earlier-poms.sha256"))
                         .size());
     }
 }
