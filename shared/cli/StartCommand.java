@@ -93,7 +93,7 @@ final class StartCommand extends Verb {
             print("It now uses the course in " + absolute(Repository.root()) + ".");
         }
         if (!result.created().isEmpty()) {
-            print((assignment == null ? "Restored " : "Added ") + listed(result.created()) + ".");
+            print("Added " + listed(result.created()) + ".");
         }
         if (!result.replaced().isEmpty()) {
             print("Updated " + listed(result.replaced()) + " to match the "
