@@ -111,7 +111,11 @@ record FigureColumn(
                                 Comparator.comparing(Score::isCorrect)
                                         .thenComparing(
                                                 score -> -score.failedUnder().size())),
-                        yesOrNo("loss", "survives lost messages", FigureColumn::survivesLoss))
+                        ranked(
+                                "loss",
+                                "survives lost messages",
+                                FigureColumn::lossCell,
+                                Comparator.comparing(FigureColumn::survivesLoss)))
                 .forEach(column -> columns.put(column.key, column));
         scores.experiments().figures().forEach((key, each) -> columns.put(key, ofExperiment(key, each, scores)));
         scores.experiments().guarantees().forEach((key, each) -> columns.put(key, ofGuarantee(key, each, scores)));
@@ -171,6 +175,13 @@ record FigureColumn(
     }
 
     /** A design that fails without faults is not run with any. */
+    private static Bar lossCell(Score score) {
+        if (!score.passes()) {
+            return Bar.ofWords("");
+        }
+        return Bar.ofWords(survivesLoss(score) ? "yes" : "no");
+    }
+
     private static boolean survivesLoss(Score score) {
         return score.passes() && !score.failedUnder().contains(Fault.LOSS.word());
     }

@@ -1,12 +1,10 @@
 package score;
 
-import bench.run.Durability;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import sim.fault.Fault;
 
 /**
  * How one node differs from another. The lists of phrases are empty unless both pass, because the figures of a node
@@ -105,12 +103,7 @@ public record Deltas(
     private void addFaultTolerance(Row before, Row after) {
         before.failsUnlike(after).forEach(fault -> addFault(fault, before.tally(fault), after.tally(fault)));
         after.failsUnlike(before).forEach(fault -> addFault(fault, before.tally(fault), after.tally(fault)));
-        boolean isRefuted =
-                after.durability() != Durability.NONE && after.failedUnder().contains(Fault.CRASH.word());
-        if (!isRefuted
-                && before.durability() != null
-                && after.durability() != null
-                && before.durability() != after.durability()) {
+        if (before.durability() != null && after.durability() != null && before.durability() != after.durability()) {
             List<String> phrases = after.durability().compareTo(before.durability()) > 0 ? better : worse;
             phrases.add(
                     switch (after.durability()) {

@@ -45,7 +45,9 @@ public final class Front {
             costs.add(figure.isMoreBetter() ? -value : value);
         }
         costs.add((double) -row.durabilityRank());
-        Fault.words().forEach(fault -> costs.add(row.failedUnder().contains(fault) ? 1.0 : 0.0));
+        Fault.words()
+                .forEach(fault ->
+                        costs.add(row.ranUnderFaults() && !row.failedUnder().contains(fault) ? 0.0 : 1.0));
         return costs;
     }
 }

@@ -1,5 +1,6 @@
 package score;
 
+import bench.run.Durability;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,8 +28,9 @@ public final class Guarantees {
     /** Returns a sentence that says what the cheaper design risks, or an empty string if it gives up nothing. */
     public static String givenUp(String subject, Row cheaper, Row stronger) {
         var lost = new ArrayList<String>();
-        if (cheaper.durabilityRank() < stronger.durabilityRank()) {
-            lost.add("lose acknowledged data when a node crashes");
+        if (cheaper.durability() != null && cheaper.durabilityRank() < stronger.durabilityRank()) {
+            String crash = cheaper.durability() == Durability.NONE ? "a node crashes" : "all nodes crash";
+            lost.add("lose acknowledged data when " + crash);
         }
         if (lags(cheaper) && !lags(stronger)) {
             lost.add("reply to a read with old data");

@@ -26,7 +26,7 @@ import sim.fault.Fault;
  * @param failedUnder the faults that break it
  * @param unseen the faults under which every seed was vacuous, usually because they found nothing to hit
  * @param contested the further runs under each fault that broke only one of two compared nodes
- * @param durability which crashes an acknowledged write survives; null if that was not measured
+ * @param durability which crashes an acknowledged write survives; null if the runs cannot tell
  * @param codeLines without imports, comments and blank lines; 0 for a program
  * @param boundPerOp the {@link Bound} on server messages per operation
  * @param isOnFront whether it is on the Pareto {@link Front}
@@ -68,6 +68,13 @@ public record Row(
         problem = current.problem();
         flaw = Objects.requireNonNullElse(flaw, "");
         contested = contested == null ? Map.of() : new TreeMap<>(Map.copyOf(contested));
+        boolean isRight = isRight(verdict, problem, flaw);
+        if (durability != null && failedUnder.contains(Fault.CRASH.word())) {
+            durability = Durability.NONE;
+        } else if (durability != Durability.NONE && !(isRight && survived.contains(Fault.CRASH.word()))) {
+            // The experiment tries one moment, so it can refute durability, but a claim also takes runs with crashes.
+            durability = null;
+        }
     }
 
     public boolean passes() {
@@ -77,7 +84,16 @@ public record Row(
     /** Whether it passes, and no other run is known to show a flaw. */
     @JsonIgnore
     public boolean isRight() {
-        return passes() && problem.isEmpty() && flaw.isEmpty();
+        return isRight(verdict, problem, flaw);
+    }
+
+    private static boolean isRight(String verdict, String problem, String flaw) {
+        return verdict.equals(Verdict.PASS.word()) && problem.isEmpty() && flaw.isEmpty();
+    }
+
+    /** A program gets no added faults, and neither does a node that fails a quick measurement without them. */
+    boolean ranUnderFaults() {
+        return !survived.isEmpty() || !failedUnder.isEmpty();
     }
 
     boolean ranAsProcesses() {
@@ -153,16 +169,13 @@ public record Row(
         return failingUnder(tally.failed() > 0 ? Set.of(fault) : Set.of(), tallies, durability);
     }
 
-    /**
-     * Adds what other runs have shown. The experiment on durability tries only one
-     * moment, so a run that a crash breaks overrules it.
-     */
+    Row with(Durability confirmed) {
+        return failingUnder(Set.of(), contested, confirmed);
+    }
+
+    /** Adds what other runs have shown. */
     Row knownToFailUnder(Set<Fault> faults) {
-        if (survived.isEmpty() && failedUnder.isEmpty()) {
-            return this; // It fails without added faults, so none were tried.
-        }
-        boolean crashBreaksIt = faults.contains(Fault.CRASH) || failedUnder.contains(Fault.CRASH.word());
-        return failingUnder(faults, contested, crashBreaksIt && durability != null ? Durability.NONE : durability);
+        return ranUnderFaults() ? failingUnder(faults, contested, durability) : this;
     }
 
     private Row failingUnder(Set<Fault> faults, Map<String, Tally> tallies, Durability newDurability) {

@@ -112,7 +112,8 @@ public record Scores(
             Figures are from the first run. To learn whether two designs really differ, name them with --compare.
             Client wait: the time until a reply. A request also queues behind messages on their way to its node.
             Fails under: the faults that broke the solution here or in its header's runs; empty if none were injected.
-            Durable: whether an acknowledged write survives a crash of its node (one crash) or of all nodes (all crash).
+            Durable: whether an acknowledged write survives a crash of its node (one crash) or of all nodes (all crash); \
+            empty if that was not tried.
             Lines: lines of code, without imports and comments.
             x bound: "2.0 x 0.5" means twice the lower bound of 0.5 server messages per operation, which no correct \
             design can beat. It is empty where no bound is known.

@@ -2,8 +2,11 @@ package score;
 
 import bench.check.StopRule;
 import bench.check.Subject;
+import bench.checker.Anomaly;
 import bench.run.Durability;
 import bench.run.Excuse;
+import bench.run.Proof;
+import bench.run.RunOptions;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
@@ -41,6 +44,9 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
     private static final List<String> FREQUENT_CRASHES =
             List.of("--nemesis", "kill,partition", "--nemesis-interval", "0.2", "--time-limit", "10", "--rate", "20");
 
+    /** Without a latency, a crash hardly ever falls between two writes to a store. */
+    private static final RunOptions SLOW_WRITES = RunOptions.parse("--latency 5 --rate 200 --time-limit 10");
+
     /** @throws Runs.Stopped if {@code runs} is stopped */
     public Row measure(Entrant entrant, Subject subject, Runs runs) throws SourceProblem {
         Trial first = entrant.stage().runs().getFirst().with(List.of());
@@ -75,8 +81,26 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
                     Bound.serverMessagesPerOp(first.options(), first.limits()),
                     false,
                     Origin.of(entrant, !isSimulated, samples));
-            return withKnownFailures(row, entrant);
+            return withKnownFailures(withDurabilityConfirmed(row, entrant, subject, runs), entrant);
         }
+    }
+
+    private Row withDurabilityConfirmed(Row row, Entrant entrant, Subject subject, Runs runs) {
+        if (row.durabilityRank() > 0 && losesWrites(Fault.CRASH, entrant, subject, runs)) {
+            return row.with(Durability.NONE);
+        }
+        if (row.durability() == Durability.ALL_CRASH && losesWrites(Fault.POWER_LOSS, entrant, subject, runs)) {
+            return row.with(Durability.ONE_CRASH);
+        }
+        return row;
+    }
+
+    /** A reply that is only late says nothing about durability. */
+    private boolean losesWrites(Fault fault, Entrant entrant, Subject subject, Runs runs) {
+        Trial trial =
+                lastRun(entrant, SLOW_WRITES.with("--faults " + fault.word()).words());
+        return runs.run(Runs.request(subject, trial, faultSeeds(trial.options()))).anomalies().stream()
+                .anyMatch(anomaly -> anomaly.severity() == Anomaly.Severity.FAILS && Proof.OVERLAP.proves(anomaly));
     }
 
     /**
