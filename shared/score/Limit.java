@@ -73,7 +73,7 @@ public record Limit(Figure figure, double value) implements RunLimit {
         return (figure.isMoreBetter() ? "at least " : "at most ") + plain(BigDecimal.valueOf(value));
     }
 
-    private static String plain(BigDecimal number) {
+    static String plain(BigDecimal number) {
         return number.stripTrailingZeros().toPlainString();
     }
 }

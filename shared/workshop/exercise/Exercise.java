@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import score.Goal;
 import score.Limit;
 
 /**
@@ -20,6 +21,7 @@ import score.Limit;
  * @param stage the stage whose runs judge the exercise
  * @param options options of {@code check} that are added to the stage's runs, such as {@code --faults crash}
  * @param limits what the first of those runs may cost
+ * @param goals what a node should aim for in that run, although it passes without
  * @param points what a pass is worth
  * @param pointsIfCorrect what a correct node that misses a limit is worth
  * @param starter the file that the learner begins with
@@ -37,6 +39,7 @@ public record Exercise(
         Stage stage,
         List<String> options,
         List<Limit> limits,
+        List<Goal> goals,
         int points,
         int pointsIfCorrect,
         Path starter,
@@ -57,6 +60,7 @@ public record Exercise(
 
     public Exercise {
         limits = List.copyOf(limits);
+        goals = List.copyOf(goals);
         options = List.copyOf(options);
         hints = List.copyOf(hints);
     }
@@ -108,6 +112,7 @@ public record Exercise(
                 stage,
                 options,
                 limits,
+                goals,
                 newPoints,
                 pointsIfCorrect,
                 starter,

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import score.Goal;
 import score.Limit;
 
 /** Reads a list of exercises: the course's own, or an assignment. {@code docs/formats.adoc} describes the format. */
@@ -26,6 +28,7 @@ final class ExerciseFile {
             "task",
             "options",
             "limits",
+            "goal",
             "points",
             "points_if_correct",
             "starter",
@@ -121,7 +124,10 @@ final class ExerciseFile {
                 stage,
                 options,
                 entry.table("limits")
-                        .map(table -> limits(table, trials(stage, options).getFirst()))
+                        .map(table -> limits(table, measuredIn(stage, options)))
+                        .orElse(List.of()),
+                entry.table("goal")
+                        .map(table -> goals(table, measuredIn(stage, options)))
                         .orElse(List.of()),
                 points,
                 pointsIfCorrect(entry, points),
@@ -197,11 +203,24 @@ final class ExerciseFile {
         return Target.named(stage.id()).trials(options);
     }
 
-    private static List<Limit> limits(TomlTable table, Trial measured) {
+    /** Returns a check that the first run has a limit's figure. As with options, tests check the course's own. */
+    private UnaryOperator<Limit> measuredIn(Stage stage, List<String> options) {
+        return course.isEmpty()
+                ? UnaryOperator.identity()
+                : limit -> limit.requireMeasuredIn(trials(stage, options).getFirst());
+    }
+
+    private static List<Goal> goals(TomlTable table, UnaryOperator<Limit> check) {
+        return limits(table, check).stream()
+                .map(limit -> table.interpret(limit.figure().key(), () -> Goal.toBeat(limit)))
+                .toList();
+    }
+
+    private static List<Limit> limits(TomlTable table, UnaryOperator<Limit> check) {
         var limits = new ArrayList<Limit>();
         for (String key : table.keys()) {
             double value = table.number(key).orElseThrow();
-            limits.add(table.interpret(key, () -> Limit.of(key, value).requireMeasuredIn(measured)));
+            limits.add(table.interpret(key, () -> check.apply(Limit.of(key, value))));
         }
         limits.sort(Comparator.comparing(Limit::figure));
         return limits;
