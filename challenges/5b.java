@@ -2,37 +2,43 @@
 //JAVA 25+
 //DEPS tools.jackson.core:jackson-databind:3.3.0
 //SOURCES ../shared/node/package-info.java
+//SOURCES ../shared/kv/package-info.java
 //MAIN LogNode
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import kv.Kv;
 import node.Node;
 import node.Parallel;
 import node.Request;
-import node.RpcError;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stage 5b: a Kafka-style log on several nodes, with one owner per key.
+ * Stage 5b: a Kafka-style log on several nodes, stored in lin-kv.
  *
- * <p>The hash of a key picks its owner. The owner keeps that key's log and committed offset exactly as the single node
- * of stage 5a does, so it alone decides the order. Any other node forwards the client's request to the owner.
+ * <p>Each offset of a log is a slot in lin-kv. A send claims the first free slot with a compare-and-set that also stores
+ * the message. A taken slot never changes, and a node tries a slot only if it knows that the one before is taken. So a
+ * log has no gaps, and the crash of all nodes loses nothing.
  *
- * <p>Each log exists once. It is unavailable while its owner is unreachable, and lost if its owner crashes.
+ * <p>A node caches no message: a poll reads each one from the store.
  */
 class LogNode extends Node {
-    /** How long to wait for an owner. Clients give up after five seconds. */
-    private static final Duration OWNER_TIMEOUT = Duration.ofSeconds(3);
-
     /** The maximum number of messages per key in the reply to a poll. A client polls again for the rest. */
-    private static final int PAGE_SIZE = 1000;
+    private static final int PAGE_SIZE = 50;
+
+    /** How long a poll goes on reading from a slow store. Clients give up after five seconds. */
+    private static final Duration MAX_PAGE_TIME = Duration.ofSeconds(3);
+
+    /** After this many refusals in a row, a send searches for the end of its log. */
+    private static final int REFUSALS_PER_SEARCH = 4;
+
+    private static final long NOTHING_COMMITTED = -1;
 
     // tag::messages[]
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
@@ -57,156 +63,148 @@ class LogNode extends Node {
     // end::messages[]
 
     // tag::state[]
-    /** A send on its way to the owner. The network can deliver it twice, so it carries a unique ID. */
-    record Forward(String requestId, String key, JsonNode msg) implements Request<SendOk> {}
+    /** The place of one message. */
+    record Slot(String key, long offset) {
+        Slot plus(long distance) {
+            return new Slot(key, offset + distance);
+        }
 
-    private final Map<String, List<Entry>> logs = new HashMap<>();
-    private final Map<String, Long> committed = new HashMap<>();
+        String name() {
+            return "slot " + offset + " " + key;
+        }
+    }
 
-    /** The offset given to each forwarded send, by request ID. A duplicate gets the same offset again. */
-    private final Map<String, Long> forwardedOffsets = new HashMap<>();
+    /** The content of a slot. The ID tells two sends of equal messages apart. */
+    record Claim(String id, JsonNode msg) {}
+
+    private final Kv<Claim> slots = new Kv<>(this, Kv.LIN, Claim.class);
+    private final Kv<Long> commits = new Kv<>(this, Kv.LIN, Long.class);
+
+    /** For each log, an offset below which all slots are taken. The log may be longer by now. */
+    private final Map<String, Long> hints = new HashMap<>();
     // end::state[]
 
     LogNode() {
-        on(Send.class, this::handleSend);
-        on(Forward.class, this::handleForward);
-        on(Poll.class, this::handlePoll);
-        on(CommitOffsets.class, this::handleCommit);
-        on(ListCommittedOffsets.class, this::handleList);
-    }
-
-    // tag::owner[]
-    /** All nodes see {@code nodes()} in the same order, so they agree on the owner without exchanging a message. */
-    String ownerOf(String key) {
-        return nodes().get(Math.floorMod(key.hashCode(), nodes().size()));
-    }
-    // end::owner[]
-
-    // tag::send[]
-    /** If the owner does not reply, the client gets an indefinite error: the message may or may not be in the log. */
-    private SendOk handleSend(Send request) {
-        String owner = ownerOf(request.key());
-        if (owner.equals(id())) {
-            return new SendOk(append(request.key(), request.msg()));
-        }
-        String requestId = Long.toHexString(random().nextLong());
-        return rpc(owner, new Forward(requestId, request.key(), request.msg()), OWNER_TIMEOUT);
-    }
-
-    private SendOk handleForward(Forward request) {
-        if (!forwardedOffsets.containsKey(request.requestId())) {
-            forwardedOffsets.put(request.requestId(), append(request.key(), request.msg()));
-        }
-        return new SendOk(forwardedOffsets.get(request.requestId()));
-    }
-    // end::send[]
-
-    // tag::poll[]
-    /** Leaves out the keys of an owner that does not reply. The client gets those messages in a later poll. */
-    private PollOk handlePoll(Poll request) {
-        var pages = read(request.offsets());
-        forEachRemoteOwner(request.offsets().keySet(), (owner, keys) -> {
-            try {
-                var poll = new Poll(select(request.offsets(), keys));
-                pages.putAll(rpc(owner, poll, OWNER_TIMEOUT).msgs());
-            } catch (RpcError e) {
-                log("left " + keys + " out of a poll: " + e.getMessage());
-            }
-        });
-        return new PollOk(pages);
-    }
-    // end::poll[]
-
-    private CommitOffsetsOk handleCommit(CommitOffsets request) {
-        var ownKeys = groupByOwner(request.offsets().keySet()).getOrDefault(id(), List.of());
-        commit(select(request.offsets(), ownKeys));
-        forEachRemoteOwner(request.offsets().keySet(), (owner, keys) -> {
-            rpc(owner, new CommitOffsets(select(request.offsets(), keys)), OWNER_TIMEOUT);
-        });
-        return new CommitOffsetsOk();
-    }
-
-    private ListCommittedOffsetsOk handleList(ListCommittedOffsets request) {
-        var offsets = committedOffsets(request.keys());
-        forEachRemoteOwner(request.keys(), (owner, keys) -> {
-            var reply = rpc(owner, new ListCommittedOffsets(keys), OWNER_TIMEOUT);
-            offsets.putAll(reply.offsets());
-        });
-        return new ListCommittedOffsetsOk(offsets);
-    }
-
-    // tag::fan-out[]
-    /** Runs {@code task} concurrently for each other node that owns some of the keys, and waits for all of them. */
-    private void forEachRemoteOwner(Collection<String> keys, BiConsumer<String, List<String>> task) {
-        var keysByOwner = groupByOwner(keys);
-        keysByOwner.remove(id());
-        Parallel.forEach(this, keysByOwner.keySet(), owner -> task.accept(owner, keysByOwner.get(owner)));
-    }
-    // end::fan-out[]
-
-    private Map<String, List<String>> groupByOwner(Collection<String> keys) {
-        var keysByOwner = new TreeMap<String, List<String>>();
-        for (var key : keys) {
-            keysByOwner
-                    .computeIfAbsent(ownerOf(key), unused -> new ArrayList<>())
-                    .add(key);
-        }
-        return keysByOwner;
-    }
-
-    private static Map<String, Long> select(Map<String, Long> offsets, List<String> keys) {
-        var selected = new TreeMap<String, Long>();
-        keys.forEach(key -> selected.put(key, offsets.get(key)));
-        return selected;
+        on(Send.class, request -> new SendOk(append(request.key(), request.msg())));
+        on(Poll.class, this::poll);
+        on(CommitOffsets.class, this::commitAll);
+        on(ListCommittedOffsets.class, this::list);
     }
 
     // tag::append[]
-    /** Appends a message and returns its offset. */
-    private long append(String key, JsonNode msg) {
-        var log = logs.computeIfAbsent(key, unused -> new ArrayList<>());
-        long offset = log.size();
-        log.add(new Entry(offset, msg));
-        return offset;
+    /** Claims the first free slot of the log, and returns its offset. */
+    long append(String key, JsonNode msg) {
+        var claim = new Claim(Long.toHexString(random().nextLong()), msg);
+        var slot = new Slot(key, hints.getOrDefault(key, 0L));
+        for (int refusals = 1; !tryClaim(slot, claim); refusals++) {
+            if (refusals % REFUSALS_PER_SEARCH == 0) {
+                slot = findLastTaken(slot);
+            }
+            slot = slot.plus(1);
+        }
+        return slot.offset();
     }
     // end::append[]
 
-    // tag::read[]
+    // tag::tryClaim[]
+    /** Succeeds if the slot is free or already holds this claim, so it is safe to repeat. */
+    private boolean tryClaim(Slot slot, Claim claim) {
+        boolean isOurs = retry(() -> slots.casOrCreate(slot.name(), claim, claim));
+        if (isOurs) {
+            learn(slot, claim);
+        }
+        return isOurs;
+    }
+
+    /** Notes that the slot is taken, and so are all before it. */
+    void learn(Slot slot, Claim claim) {
+        hints.merge(slot.key(), slot.offset() + 1, Math::max);
+    }
+    // end::tryClaim[]
+
+    // tag::search[]
+    /** Doubles its stride until it finds a free slot, and then halves it. */
+    private Slot findLastTaken(Slot taken) {
+        var last = taken;
+        long stride = 1;
+        while (read(last.plus(stride)).isPresent()) {
+            last = last.plus(stride);
+            stride *= 2;
+        }
+        for (stride /= 2; stride > 0; stride /= 2) {
+            if (read(last.plus(stride)).isPresent()) {
+                last = last.plus(stride);
+            }
+        }
+        return last;
+    }
+    // end::search[]
+
     /** Returns a page of each log, starting at the given offset. Keys with no messages there are left out. */
-    private Map<String, List<Entry>> read(Map<String, Long> offsets) {
+    private PollOk poll(Poll request) {
         var pages = new TreeMap<String, List<Entry>>();
-        offsets.forEach((key, offset) -> {
-            var page = page(key, offset);
+        Parallel.forEach(this, request.offsets().keySet(), key -> {
+            var page = page(new Slot(key, Math.max(0, request.offsets().get(key))));
             if (!page.isEmpty()) {
                 pages.put(key, page);
             }
         });
-        return pages;
+        return new PollOk(pages);
     }
 
-    private List<Entry> page(String key, long offset) {
-        var log = logs.getOrDefault(key, List.of());
-        int from = Math.clamp(offset, 0, log.size());
-        int to = Math.min(from + PAGE_SIZE, log.size());
-        return List.copyOf(log.subList(from, to));
+    // tag::page[]
+    /** Reads until a slot is free, the page is full, or the time is up. */
+    List<Entry> page(Slot first) {
+        var deadline = now().plus(MAX_PAGE_TIME);
+        var page = new ArrayList<Entry>();
+        while (page.size() < PAGE_SIZE && now().isBefore(deadline)) {
+            var slot = first.plus(page.size());
+            var claim = read(slot);
+            if (claim.isEmpty()) {
+                break;
+            }
+            page.add(new Entry(slot.offset(), claim.get().msg()));
+        }
+        return page;
     }
-    // end::read[]
+
+    /** Returns what the slot holds, or nothing if it is free. */
+    Optional<Claim> read(Slot slot) {
+        var claim = retry(() -> slots.read(slot.name()));
+        claim.ifPresent(found -> learn(slot, found));
+        return claim;
+    }
+    // end::page[]
+
+    private CommitOffsetsOk commitAll(CommitOffsets request) {
+        var offsets = request.offsets();
+        Parallel.forEach(this, offsets.keySet(), key -> commit(key, offsets.get(key)));
+        return new CommitOffsetsOk();
+    }
 
     // tag::commit[]
-    /** A committed offset only moves forwards, so a late or repeated commit is harmless. */
-    private void commit(Map<String, Long> offsets) {
-        offsets.forEach((key, offset) -> committed.merge(key, offset, Math::max));
-    }
-
-    private Map<String, Long> committedOffsets(List<String> keys) {
-        var offsets = new TreeMap<String, Long>();
-        for (var key : keys) {
-            if (committed.containsKey(key)) {
-                offsets.put(key, committed.get(key));
-            }
+    /** Returns once the store holds this offset or a higher one. */
+    private void commit(String key, long offset) {
+        long current = readCommitted(key).orElse(NOTHING_COMMITTED);
+        while (current < offset) {
+            long from = current;
+            boolean isSet = retry(() -> commits.casOrCreate("committed " + key, from, offset));
+            current = isSet ? offset : readCommitted(key).orElseThrow();
         }
-        return offsets;
     }
     // end::commit[]
+
+    private Optional<Long> readCommitted(String key) {
+        return retry(() -> commits.read("committed " + key));
+    }
+
+    private ListCommittedOffsetsOk list(ListCommittedOffsets request) {
+        var offsets = new TreeMap<String, Long>();
+        Parallel.forEach(this, request.keys(), key -> {
+            readCommitted(key).ifPresent(offset -> offsets.put(key, offset));
+        });
+        return new ListCommittedOffsetsOk(offsets);
+    }
 
     void main() {
         serve();

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import kv.Kv;
 import node.Condition;
+import node.Loop;
 import node.Node;
 import node.Notice;
 import node.Parallel;
@@ -28,9 +29,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * Stage 5c: an efficient Kafka-style log, stored in lin-kv and cached on every node.
  *
- * <p>All logs share one sequence of slots in lin-kv. A node stores sends and commits by claiming a free slot with a
- * compare-and-set, and a taken slot never changes. Every node applies the slots in order, so all nodes give each message
- * the same offset, and a restarted node gets everything back.
+ * <p>As in stage 5b, a node stores data by claiming a free slot with a compare-and-set, and a taken slot never changes.
+ * But all logs share one sequence of slots, which hold both sends and commits. Every node applies the slots in order, so
+ * all nodes give each message the same offset, and a restarted node gets everything back.
  *
  * <p>A node caches taken slots, but never trusts a slot to be still free. It replies to a poll only after the store has
  * confirmed where the sequence ends, so polls have no lag. Requests that arrive together share that call to the store.
@@ -41,10 +42,11 @@ class LogNode extends Node {
     private static final Duration LINGER = Duration.ofMillis(3);
 
     /** The maximum number of messages per key in the reply to a poll. A client polls again for the rest. */
-    static final int PAGE_SIZE = 50;
+    private static final int PAGE_SIZE = 50;
 
     private static final int MAX_RUNNING_ROUNDS = 2;
-    private static final int MAX_BLIND_SKIP = 7;
+    private static final int MAX_BLIND_TRIES = 4;
+    private static final int MAX_SKIP = 64;
     private static final int READ_BATCH_SIZE = 5;
     private static final int MAX_READ_AHEAD = 500;
     private static final int MAX_CACHED_SLOTS = 10_000;
@@ -173,17 +175,13 @@ class LogNode extends Node {
     private Round joinRound() {
         if (openRound == null) {
             openRound = new Round();
-            scheduleRound();
+            after(LINGER, this::runRound);
         }
         return openRound;
     }
 
-    void scheduleRound() {
-        after(LINGER, this::runRound);
-    }
-
     /** When a round is done, this node has applied everything that any node acknowledged before the round closed. */
-    final void runRound() {
+    private void runRound() {
         roundDone.await(() -> runningRounds < MAX_RUNNING_ROUNDS);
         runningRounds++;
         var round = openRound;
@@ -191,7 +189,9 @@ class LogNode extends Node {
         if (round.sends.isEmpty() && round.commits.isEmpty()) {
             refresh();
         } else {
-            round.slot = claimSlot(new Claim(Long.toHexString(random().nextLong()), round.sends, round.commits));
+            var claim = new Claim(Long.toHexString(random().nextLong()), round.sends, round.commits);
+            round.slot = claimSlot(claim);
+            announce(round.slot, claim);
             applyUpTo(round.slot);
         }
         runningRounds--;
@@ -205,25 +205,26 @@ class LogNode extends Node {
     // end::rounds[]
 
     // tag::claim[]
-    /** Keeps this node's running rounds from racing each other. None has tried this slot or a later one. */
-    private long firstUntriedSlot;
+    /** Lies above every slot that this node has tried, or knows to be taken. */
+    private long frontier;
 
     /** Puts the claim into exactly one slot, and returns that slot. */
     private long claimSlot(Claim claim) {
         long slot = chooseSlot(0);
-        for (long skip = 0; !tryClaim(slot, claim); skip = 2 * skip + 1) {
-            if (skip > MAX_BLIND_SKIP) {
-                refresh(); // After so many conflicts, this node may be far behind.
+        int window = Math.ceilDiv(nodes().size(), 2);
+        for (int refusals = 1; !tryClaim(slot, claim); refusals++) {
+            if (refusals > MAX_BLIND_TRIES) {
+                refresh(); // This node may be far behind.
             }
-            slot = chooseSlot(skip);
+            slot = chooseSlot(random().nextInt(window));
+            window = Math.min(2 * window, MAX_SKIP);
         }
         return slot;
     }
 
-    /** Guesses a free slot. A node that keeps losing skips ahead of its rivals. */
-    private long chooseSlot(long skip) {
-        long slot = Math.max(nextSlot, firstUntriedSlot) + skip;
-        firstUntriedSlot = slot + 1;
+    long chooseSlot(int skip) {
+        long slot = frontier + skip;
+        frontier = slot + 1;
         return slot;
     }
     // end::claim[]
@@ -234,7 +235,6 @@ class LogNode extends Node {
         boolean isOurs = retry(() -> store.casOrCreate("slot " + slot, claim, claim));
         if (isOurs) {
             learn(slot, claim);
-            announce(slot, claim);
         }
         return isOurs;
     }
@@ -244,7 +244,7 @@ class LogNode extends Node {
     record Claimed(long slot, Claim claim) implements Notice {}
 
     /** Needs no acknowledgement: a peer that misses this reads the slot from the store. */
-    void announce(long slot, Claim claim) {
+    private void announce(long slot, Claim claim) {
         for (var peer : peers()) {
             send(peer, new Claimed(slot, claim));
         }
@@ -255,7 +255,8 @@ class LogNode extends Node {
     /** Fills every hole below this taken slot, so that no message can appear before it any more. */
     private void applyUpTo(long lastSlot) {
         while (nextSlot <= lastSlot) {
-            Parallel.forEach(this, range(nextSlot, lastSlot + 1), slot -> {
+            long end = Math.min(lastSlot + 1, nextSlot + MAX_READ_AHEAD);
+            Parallel.forEach(this, range(nextSlot, end), slot -> {
                 if (read(slot).isEmpty()) {
                     tryClaim(slot, Claim.EMPTY);
                 }
@@ -286,11 +287,10 @@ class LogNode extends Node {
 
     // tag::read[]
     /** Returns what the slot holds, or nothing if it is free. Only a taken slot is cached. */
-    Optional<Claim> read(long slot) {
-        return cache.containsKey(slot) ? Optional.of(cache.get(slot)) : fetch(slot);
-    }
-
-    final Optional<Claim> fetch(long slot) {
+    private Optional<Claim> read(long slot) {
+        if (cache.containsKey(slot)) {
+            return Optional.of(cache.get(slot));
+        }
         var claim = retry(() -> store.read("slot " + slot));
         claim.ifPresent(found -> learn(slot, found));
         return claim;
@@ -301,6 +301,7 @@ class LogNode extends Node {
     /** A node can learn of slots in any order, and more than once. It applies each once, in order. */
     private void learn(long slot, Claim claim) {
         cache.put(slot, claim);
+        frontier = Math.max(frontier, slot + 1);
         while (cache.containsKey(nextSlot)) {
             apply(nextSlot, cache.get(nextSlot));
             nextSlot++;
@@ -341,10 +342,27 @@ class LogNode extends Node {
 
     final Entry entry(List<Position> log, long offset) {
         var position = log.get(Math.toIntExact(offset));
-        var sends = read(position.slot()).orElseThrow().sends();
+        var sends = readTaken(position.slot()).sends();
         return new Entry(offset, sends.get(position.index()).msg());
     }
     // end::page[]
+
+    // tag::readTaken[]
+    /** For each slot that is being read, the tasks that wait for it. */
+    private final Map<Long, List<Loop.Await<Claim>>> readers = new HashMap<>();
+
+    /** Returns a slot that is known to be taken. Tasks that miss it in the cache share one read. */
+    private Claim readTaken(long slot) {
+        Loop.Await<Claim> result = promise();
+        var waiting = readers.computeIfAbsent(slot, _ -> new ArrayList<>());
+        waiting.add(result);
+        if (waiting.size() == 1) {
+            var claim = read(slot).orElseThrow();
+            readers.remove(slot).forEach(reader -> reader.complete(claim));
+        }
+        return result.get();
+    }
+    // end::readTaken[]
 
     // tag::prefetch[]
     /** Loads a page's slots into the cache, while the consumer works on the page before it. */

@@ -2,11 +2,10 @@
 //JAVA 25+
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
-//SOURCES parts/StoredOffsetsNode.java
-//SOURCES parts/KafkaNode.java
+//SOURCES ../5b.java
 //MAIN EntryNode
 
-// idea: One lin-kv entry per message, CAS for each offset
+// idea: A counter and one entry per message in lin-kv
 // source: github.com/teivah/gossip-glomers, 5b
 // passes: 5b
 // run: 5b --faults crash --time-limit 8 --nemesis-interval 1
@@ -14,74 +13,44 @@
 // told: message \d+ of key \d+ was acknowledged to .* but never polled
 // seeds: 5
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import kv.Kv;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Nodes keep nothing. A send takes its offset from a counter in lin-kv, and then writes the message under that offset.
- * A poll reads one offset after another until it finds no message.
+ * A send takes its offset from a counter in lin-kv, and then writes the message under that offset. A poll reads one
+ * offset after another until it finds no message.
  *
  * <p>This is correct in the official run, but does not survive a crash. A node that takes an offset and crashes before
  * it writes the message leaves a gap, and every later poll stops there.
  */
-class EntryNode extends StoredOffsetsNode {
-    private final Kv<JsonNode> messages = new Kv<>(this, Kv.LIN, JsonNode.class);
+class EntryNode extends LogNode {
+    private final Kv<Long> counters = new Kv<>(this, Kv.LIN, Long.class);
+    private final Kv<Claim> entries = new Kv<>(this, Kv.LIN, Claim.class);
 
+    // tag::append[]
     @Override
     long append(String key, JsonNode msg) {
-        long offset = takeOffset(key);
-        store(key, offset, msg);
+        long offset = readCounter(key);
+        while (!counters.casOrCreate("next " + key, offset, offset + 1)) {
+            offset = readCounter(key);
+        }
+        store(new Slot(key, offset), msg);
         return offset;
     }
+    // end::append[]
 
-    long takeOffset(String key) {
-        return incrementCounter(key, readCounter(key));
+    private long readCounter(String key) {
+        return retry(() -> counters.read("next " + key)).orElse(0L);
     }
 
-    /** Returns the value that the counter had before. If that is not the expected one, it takes further attempts. */
-    long incrementCounter(String key, long expected) {
-        long next = expected;
-        while (!offsets.casOrCreate("next " + key, next, next + 1)) {
-            next = readCounter(key);
-        }
-        return next;
-    }
-
-    long readCounter(String key) {
-        return retry(() -> offsets.read("next " + key)).orElse(0L);
-    }
-
-    // tag::poll[]
-    @Override
-    List<Entry> entries(String key, long from) {
-        var entries = new ArrayList<Entry>();
-        while (true) {
-            long offset = from + entries.size();
-            var msg = find(key, offset);
-            if (msg.isEmpty()) {
-                return entries;
-            }
-            entries.add(new Entry(offset, msg.get()));
-        }
-    }
-    // end::poll[]
-
-    // tag::step[]
-    void store(String key, long offset, JsonNode msg) {
+    void store(Slot slot, JsonNode msg) {
         retry(() -> {
-            messages.write("message " + key + " " + offset, msg);
+            entries.write(slot.name(), new Claim(id(), msg));
             return true;
         });
     }
 
-    Optional<JsonNode> find(String key, long offset) {
-        return retry(() -> messages.read("message " + key + " " + offset));
-    }
-    // end::step[]
-
+    @Override
     void main() {
         serve();
     }

@@ -2,7 +2,7 @@
 //JAVA 25+
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
-//SOURCES 5b-entry-a-message.java
+//SOURCES ../5b.java
 //MAIN ListNode
 
 // idea: One lin-kv list per key, appended by CAS
@@ -20,32 +20,35 @@ import tools.jackson.databind.JsonNode;
  * A key's whole log is one value in lin-kv, which a send replaces by compare-and-set. A message gets its offset and is
  * stored in one step, so there are no gaps. But every send transfers the whole log, and costs more than the last.
  */
-final class ListNode extends EntryNode {
+class ListNode extends LogNode {
     private final Kv<List<JsonNode>> lists = new Kv<>(this, Kv.LIN, new TypeReference<List<JsonNode>>() {});
 
-    // tag::step[]
     @Override
     long append(String key, JsonNode msg) {
+        return extend(key, readList(key), msg).size() - 1;
+    }
+
+    /** Returns the list that now ends with the message. Reads the stored list only if it is not the expected one. */
+    final List<JsonNode> extend(String key, List<JsonNode> expected, JsonNode msg) {
+        var log = expected;
         while (true) {
-            var log = readList(key);
             var longer = new ArrayList<>(log);
             longer.add(msg);
-            boolean isAppended = lists.casOrCreate("log " + key, log, longer);
-            if (isAppended) {
-                return log.size();
+            if (lists.casOrCreate("log " + key, log, longer)) {
+                return longer;
             }
+            log = readList(key);
         }
     }
-    // end::step[]
 
     @Override
-    List<Entry> entries(String key, long from) {
-        var log = readList(key);
-        var entries = new ArrayList<Entry>();
-        for (int offset = Math.clamp(from, 0, log.size()); offset < log.size(); offset++) {
-            entries.add(new Entry(offset, log.get(offset)));
+    List<Entry> page(Slot first) {
+        var log = readList(first.key());
+        var page = new ArrayList<Entry>();
+        for (int offset = Math.clamp(first.offset(), 0, log.size()); offset < log.size(); offset++) {
+            page.add(new Entry(offset, log.get(offset)));
         }
-        return entries;
+        return page;
     }
 
     private List<JsonNode> readList(String key) {

@@ -2,8 +2,8 @@
 //JAVA 25+
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
-//SOURCES 5b-stop-at-gap.java
-//MAIN LogNode
+//SOURCES 5b-entry-a-message.java
+//MAIN CopyingNode
 
 // idea: Offsets from lin-kv, messages sent to peers
 // source: published in Go, measured invalid under Maelstrom
@@ -13,18 +13,50 @@
 // seeds: 3
 
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
+import node.Request;
+import tools.jackson.databind.JsonNode;
 
 /**
- * A poll returns every message that this node has. Offsets are unique, but the copies arrive in any order: a node that
- * has offset 6 and not yet 5 returns 6, and the consumer never sees 5.
+ * Offsets and commits are in lin-kv, but every node has a copy of each message in memory, and a poll returns all that
+ * its node has. The copies arrive in any order: a node that has offset 6 and not yet 5 returns 6, and the consumer never
+ * sees 5.
  */
-final class LogNode extends CopyingNode {
+final class CopyingNode extends EntryNode {
+    record Replicate(String key, long offset, JsonNode msg) implements Request<ReplicateOk> {}
+
+    record ReplicateOk() {}
+
+    private final Map<String, NavigableMap<Long, Entry>> logs = new TreeMap<>();
+
+    CopyingNode() {
+        on(Replicate.class, copy -> {
+            put(copy);
+            return new ReplicateOk();
+        });
+    }
+
+    @Override
+    void store(Slot slot, JsonNode msg) {
+        var copy = new Replicate(slot.key(), slot.offset(), msg);
+        put(copy);
+        for (var peer : peers()) {
+            go(() -> retry(() -> rpc(peer, copy)));
+        }
+    }
+
+    private void put(Replicate copy) {
+        var log = logs.computeIfAbsent(copy.key(), _ -> new TreeMap<>());
+        log.put(copy.offset(), new Entry(copy.offset(), copy.msg()));
+    }
+
     // tag::attempt[]
     @Override
-    List<Entry> entries(String key, long from) {
-        var log = logs.getOrDefault(key, new TreeMap<>());
-        return List.copyOf(log.tailMap(from).values());
+    List<Entry> page(Slot first) {
+        var log = logs.getOrDefault(first.key(), new TreeMap<>());
+        return List.copyOf(log.tailMap(first.offset()).values());
     }
     // end::attempt[]
 

@@ -2,7 +2,7 @@
 //JAVA 25+
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
-//SOURCES 5b-entry-a-message.java
+//SOURCES parts/KafkaNode.java
 //MAIN CountedLogNode
 
 // idea: One lin-kv entry per message, no offset cache
@@ -18,9 +18,46 @@
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import kv.Kv;
+import tools.jackson.databind.JsonNode;
 
 /** The counter and entries of 5b-entry-a-message.java, with the two mistakes of a published version. */
-class CountedLogNode extends EntryNode {
+class CountedLogNode extends KafkaNode {
+    private final Kv<Long> offsets = new Kv<>(this, Kv.LIN, Long.class);
+    private final Kv<JsonNode> messages = new Kv<>(this, Kv.LIN, JsonNode.class);
+
+    @Override
+    long append(String key, JsonNode msg) {
+        long offset = takeOffset(key);
+        retry(() -> {
+            messages.write("message " + key + " " + offset, msg);
+            return true;
+        });
+        return offset;
+    }
+
+    long takeOffset(String key) {
+        return incrementCounter(key, readCounter(key));
+    }
+
+    /** Returns the value that the counter had before. If that is not the expected one, it takes further attempts. */
+    final long incrementCounter(String key, long expected) {
+        long next = expected;
+        while (!offsets.casOrCreate("next " + key, next, next + 1)) {
+            next = readCounter(key);
+        }
+        return next;
+    }
+
+    final long readCounter(String key) {
+        return retry(() -> offsets.read("next " + key)).orElse(0L);
+    }
+
+    private Optional<JsonNode> find(String key, long offset) {
+        return retry(() -> messages.read("message " + key + " " + offset));
+    }
+
     /** Steps over an offset that is taken but not yet written, so the consumer never sees that message. */
     @Override
     List<Entry> entries(String key, long from) {
@@ -46,6 +83,10 @@ class CountedLogNode extends EntryNode {
     }
 
     @Override
+    Optional<Long> committed(String key) {
+        return retry(() -> offsets.read("committed " + key));
+    }
+
     void main() {
         serve();
     }

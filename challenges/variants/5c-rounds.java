@@ -3,16 +3,18 @@
 //SOURCES ../../shared/node/*.java
 //SOURCES ../../shared/kv/*.java
 //SOURCES ../5c.java
-//MAIN SilentNode
+//MAIN RoundsNode
 
-// idea: Shared slots, cached, in rounds; no announcements
+// idea: One sequence, with requests that share a round
 // source: 5c.java with one step taken out
 // passes: 5c --time-limit 5
 
-/** A node tells its peers nothing. They find its claims in the store, by a read or by a conflict. */
-class SilentNode extends LogNode {
+/** After a refusal, a node always tries the very next slot. A rival that is closer to the store can win them all. */
+final class RoundsNode extends LogNode {
     @Override
-    void announce(long slot, Claim claim) {}
+    long chooseSlot(int skip) {
+        return super.chooseSlot(0);
+    }
 
     @Override
     void main() {
