@@ -45,8 +45,8 @@ class LogNode extends Node {
     private static final int PAGE_SIZE = 50;
 
     private static final int MAX_RUNNING_ROUNDS = 2;
-    private static final int MAX_BLIND_TRIES = 4;
-    private static final int MAX_SKIP = 64;
+    private static final int MAX_BLIND_SKIP = 7;
+    private static final int MAX_SKIP = 31;
     private static final int READ_BATCH_SIZE = 5;
     private static final int MAX_READ_AHEAD = 500;
     private static final int MAX_CACHED_SLOTS = 10_000;
@@ -211,17 +211,16 @@ class LogNode extends Node {
     /** Puts the claim into exactly one slot, and returns that slot. */
     private long claimSlot(Claim claim) {
         long slot = chooseSlot(0);
-        int window = Math.ceilDiv(nodes().size(), 2);
-        for (int refusals = 1; !tryClaim(slot, claim); refusals++) {
-            if (refusals > MAX_BLIND_TRIES) {
-                refresh(); // This node may be far behind.
+        for (int skip = 0; !tryClaim(slot, claim); skip = Math.min(2 * skip + 1, MAX_SKIP)) {
+            if (skip > MAX_BLIND_SKIP) {
+                refresh(); // After so many refusals, this node may be far behind.
             }
-            slot = chooseSlot(random().nextInt(window));
-            window = Math.min(2 * window, MAX_SKIP);
+            slot = chooseSlot(skip);
         }
         return slot;
     }
 
+    /** Guesses a free slot. A node that keeps losing skips ahead of its rivals. */
     long chooseSlot(int skip) {
         long slot = frontier + skip;
         frontier = slot + 1;
