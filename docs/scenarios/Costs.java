@@ -41,7 +41,7 @@ public final class Costs {
         switch (stage) {
             case "3e experiments" -> write("3e", BroadcastColumns.underLoad());
             case "4 experiments" -> write("4", CounterColumns.all());
-            case "5b experiments" -> write("5b", LogColumns.withACrashOrALongLog());
+            case "5b experiments" -> write("5b", LogColumns.withALongLog());
             case "5c experiments" -> write("5c", LogColumns.withABacklogOrANodeDown());
             case "6c experiments" -> write("6c", TransactionColumns.all());
             default -> writeTable(stage, arguments);
@@ -56,7 +56,7 @@ public final class Costs {
     private static void writeTable(String stage, String[] arguments) throws IOException, SourceProblem {
         List<List<String>> rows = switch (stage) {
             case "5c published" -> PublishedLog.besideOurs();
-            case "5c-watermark" -> LogCosts.underPartitions();
+            case "5c-choosing" -> LogCosts.underPartitions();
             case "8b" -> RaftCosts.deafLeader();
             case "8b example" -> WorkedExamples.write();
             case "8d" -> RaftCosts.snapshots();

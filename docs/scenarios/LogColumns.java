@@ -28,6 +28,10 @@ final class LogColumns {
     private static final String CONTENTION =
             "--key-count 1 --concurrency 16 --max-writes-per-key 200 --latency 5 --time-limit 3";
 
+    private static final List<String> LADDER = List.of(
+            "5b", "variants/5c-cached", "variants/5c-one-sequence", "variants/5c-announced", "variants/5c-rounds", "5c");
+    private static final List<String> OWNERS = List.of("variants/5c-single-owner", "variants/5c-owners");
+
     private static final int LOGS = 100;
     private static final int SEEDS = 3;
 
@@ -41,39 +45,23 @@ final class LogColumns {
 
     private LogColumns() {}
 
-    static Experiments withACrashOrALongLog() throws SourceProblem {
-        var shares = new TreeMap<String, Samples>();
-        for (String design : List.of("5b", "variants/5b-single-owner")) {
-            var nodes = Costs.load(design);
-            List<Double> percent = LongStream.rangeClosed(1, SEEDS)
-                    .mapToObj(seed -> Costs.inCluster(nodes, 2, seed, LogColumns::percentOfLogsLost))
-                    .toList();
-            shares.put(design.replace("variants/", ""), new Samples(Map.of(Figure.MISSING.key(), percent)));
-        }
-        var lost = new Experiments.Measured("logs lost when n0 crashes (%)", Figure.MISSING, shares);
-        var figures = new TreeMap<>(Map.of("lost", lost, "long", longLog()));
-        figures.putAll(contended("5b"));
+    static Experiments withALongLog() throws SourceProblem {
+        var figures = new TreeMap<>(Map.of("long", longLog(), "restart", restart("5b")));
         return new Experiments(Experiments.VERSION, figures, Map.of(), Map.of());
     }
 
-    private static Map<String, Experiments.Measured> contended(String design) throws SourceProblem {
-        var run = new VariedRun("5c", CONTENTION, SEEDS);
-        String condition = "with 16 clients on one log";
-        return Map.of(
-                "contended-servers", run.measure(Figure.SERVERS, condition, List.of(design)),
-                "contended-ops", run.measure(Figure.OPS, condition, List.of(design)));
+    private static Experiments.Measured restart(String design) throws SourceProblem {
+        return waits("first poll after a restart", List.of(design), LogColumns::restartWait);
+    }
+
+    private static Experiments.Measured lostLogs() throws SourceProblem {
+        return inClusters("logs lost when n0 crashes (%)", Figure.MISSING, OWNERS, LogColumns::percentOfLogsLost);
     }
 
     private static Experiments.Measured longLog() throws SourceProblem {
-        var sizes = new TreeMap<String, Samples>();
-        for (String design : List.of("5b-offsets-replicated", "5b-stop-at-gap", "5b-entry-a-message", "5b-list-cas")) {
-            var nodes = Costs.load("variants/" + design);
-            List<Double> bytes = LongStream.rangeClosed(1, SEEDS)
-                    .mapToObj(seed -> Costs.inCluster(nodes, 2, seed, LogColumns::bytesOfASendToALongLog))
-                    .toList();
-            sizes.put(design, new Samples(Map.of(Figure.BYTES.key(), bytes)));
-        }
-        return new Experiments.Measured("server bytes of a send to a log of 1,000 messages", Figure.BYTES, sizes);
+        var designs = List.of("variants/5b-offsets-replicated", "variants/5b-entry-a-message", "5b", "variants/5b-list-cas");
+        String heading = "server bytes of a send to a log of 1,000 messages";
+        return inClusters(heading, Figure.BYTES, designs, LogColumns::bytesOfASendToALongLog);
     }
 
     private static double bytesOfASendToALongLog(Cluster<Node> cluster) {
@@ -104,30 +92,42 @@ final class LogColumns {
     }
 
     static Experiments withABacklogOrANodeDown() throws SourceProblem {
-        List<String> inStore = List.of("5c", "variants/5c-slots", "variants/5c-pages");
         List<String> slowerReaders = List.of("5c", "variants/5c-no-prefetch", "variants/5c-single-reads");
-        var slowNetwork = new VariedRun("5c", "--latency 20", SEEDS);
+        var crowd = new VariedRun("5c", "--node-count 9 --latency 50", SEEDS);
         var fiveNodes = new VariedRun("5c", "--node-count 5 --time-limit 5", SEEDS);
-        var figures = new TreeMap<>(contended("5c"));
-        figures.put("slow-ops", slowNetwork.measure(Figure.OPS, "with 20 ms of latency", inStore));
-        figures.put("five-servers", fiveNodes.serverMessages("on five nodes", inStore));
+        var manyKeys = new VariedRun("5c", "--node-count 5 --time-limit 2", SEEDS);
+        var hotKey = new VariedRun("5c", "--node-count 5 --time-limit 2 --key-count 1 --max-writes-per-key 2000", SEEDS);
+        var contention = new VariedRun("5c", CONTENTION, SEEDS);
+        var figures = new TreeMap<String, Experiments.Measured>();
+        figures.put("crowd-ok", crowd.measure(Figure.OK, "on nine nodes with 50 ms of latency", LADDER));
+        figures.put("five-servers", fiveNodes.serverMessages("on five nodes", List.of("5c")));
+        figures.put("spread", manyKeys.measure(Figure.BUSIEST, "with many keys", OWNERS));
+        figures.put("hot", hotKey.measure(Figure.BUSIEST, "with one key", OWNERS));
+        figures.put("contended-ops", contention.measure(Figure.OPS, "with 16 clients on one log", List.of("5c", "variants/5c-owners")));
+        figures.put("lost", lostLogs());
         figures.put("backlog", waits("wait of a consumer with a backlog", slowerReaders, LogColumns::backlogWait));
-        figures.put("restart", waits("first poll after a restart", inStore, LogColumns::restartWait));
+        figures.put("restart", restart("5c"));
         return new Experiments(Experiments.VERSION, figures, Map.of(), Map.of("down", LogOutage.observe()));
     }
 
     private static Experiments.Measured waits(
             String heading, List<String> designs, Function<Cluster<Node>, Duration> experiment) throws SourceProblem {
-        var waits = new TreeMap<String, Samples>();
+        return inClusters(heading + " (ms)", Figure.WAIT, designs, experiment.andThen(wait -> (double) wait.toMillis()));
+    }
+
+    /** Makes the experiment on two nodes of each design, once for each seed. */
+    private static Experiments.Measured inClusters(
+            String heading, Figure figure, List<String> designs, Function<Cluster<Node>, Double> experiment)
+            throws SourceProblem {
+        var byDesign = new TreeMap<String, Samples>();
         for (String design : designs) {
             var nodes = Costs.load(design);
-            List<Double> millis = LongStream.rangeClosed(1, SEEDS)
+            List<Double> values = LongStream.rangeClosed(1, SEEDS)
                     .mapToObj(seed -> Costs.inCluster(nodes, 2, seed, experiment))
-                    .map(wait -> (double) wait.toMillis())
                     .toList();
-            waits.put(design.replace("variants/", ""), new Samples(Map.of(Figure.WAIT.key(), millis)));
+            byDesign.put(design.replace("variants/", ""), new Samples(Map.of(figure.key(), values)));
         }
-        return new Experiments.Measured(heading + " (ms)", Figure.WAIT, waits);
+        return new Experiments.Measured(heading, figure, byDesign);
     }
 
     /** Sends a backlog to one log, and then many messages to others, all through n0. */

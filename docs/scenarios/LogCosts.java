@@ -13,7 +13,7 @@ import java.util.Map;
 import score.Figure;
 import score.Samples;
 
-/** Measures the availability of stage 5c's logs. The watermark's page describes the method. */
+/** Measures the availability of stage 5c's logs. The page "Choosing a design" describes the method. */
 final class LogCosts {
     private static final List<String> PARTITIONS =
             List.of("--nemesis", "partition", "--nemesis-interval", "4", "--rate", "100");
@@ -27,7 +27,7 @@ final class LogCosts {
                 row("Watermark", "variants/5c-watermark"),
                 row("Journal", "variants/5c-journal"),
                 row("Majority", "variants/5c-majority"),
-                row("Owners", "5b"),
+                row("Owners", "variants/5c-owners"),
                 row("Cached log", "5c"));
     }
 

@@ -13,7 +13,7 @@ import sim.Cluster;
 /** Observes what chapter 5c's logs can still do while one node of three is down. */
 final class LogOutage {
     private static final List<String> DESIGNS = List.of(
-            "5c", "variants/5c-watermark", "variants/5c-journal", "variants/5c-majority", "5b", "variants/5c-pages");
+            "5c", "variants/5c-watermark", "variants/5c-journal", "variants/5c-majority", "5b", "variants/5c-owners");
     private static final int NODES = 3;
     private static final int LOGS = 30;
     private static final int SEEDS = 3;

@@ -133,14 +133,16 @@ public final class Course {
                                     "5b",
                                     "Multiple nodes",
                                     "Keep each log in the same order on two nodes.",
-                                    "one owner per key"),
-                            concept("time-and-clocks", "Time and clocks", "order events without a shared clock"),
+                                    "claim a slot that is written once"),
                             stage(
                                     "5c",
                                     "Efficiency",
                                     "Keep the same logs with as few messages as possible.",
                                     "cache only what cannot change"),
-                            sequel("5c-watermark", "The watermark", "Lamport offsets and a stable prefix"))),
+                            sequel("5c-owners", "Owners", "one owner per key"),
+                            concept("time-and-clocks", "Time and clocks", "order events without a shared clock"),
+                            sequel("5c-watermark", "The watermark", "Lamport offsets and a stable prefix"),
+                            sequel("5c-choosing", "Choosing a design", "each guarantee has its price"))),
             new Part(
                     "Transactions",
                     List.of(

@@ -17,7 +17,7 @@ import score.ChapterHeader;
 /**
  * A metrics table of a chapter: one of its {@linkplain Ladder ladders}, or the comparison of the solution with the other
  * programs that {@code :compare:} lists, whose name is {@code compare}. Each has a {@link Finding}.
- * {@code :columns:} names the {@linkplain FigureColumn columns}. In {@code :compare:}, a stage with the same run, such
+ * {@code :columns:} names the {@linkplain FigureColumn columns}. In either, a stage with the same run, such
  * as {@code 5b}, stands for its solution, which {@code :name-5b:} can name.
  * If all designs of the comparison are correct, {@code :instead-of-verdict:} can name a more telling first column.
  *
@@ -47,8 +47,9 @@ record FigureTable(
         return of(root, measured, chapter, COMPARISON, rows);
     }
 
-    static FigureTable ladder(Path root, StageScores measured, String chapter, String name) {
-        Ladder ladder = Ladder.named(name, measured.stage(), chapter);
+    static FigureTable ladder(Path root, StageScores ofStage, String chapter, String name) throws IOException {
+        Ladder ladder = Ladder.named(name, ofStage.stage(), chapter);
+        StageScores measured = ofStage.withOtherStages(root, ladder.designs());
         Map<String, String> baselines =
                 ladder.steps().stream().collect(toMap(Ladder.Step::design, Ladder.Step::baseline));
         List<Row> rows = Branch.layOut(ladder.designs(), baselines, Score.ANSWER).stream()
