@@ -147,6 +147,7 @@ final class CheckCommand extends Verb {
         }
         CheckResult result = printer.run(request);
         files.writeHistory(result);
+        printer.printMissedGoals(result);
         CheckPrinter.Checked explained = printer.explain(result);
         store.finish(explained.result());
         return explained;

@@ -4,6 +4,7 @@ import bench.report.Excerpt;
 import bench.support.ExitCodes;
 import bench.support.UserError;
 import cli.ExerciseChoice.Choice;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,6 +46,12 @@ final class HintCommand extends Verb {
                 .ifPresent(anomaly -> AnomalyHint.of(choice.catalog(), anomaly)
                         .ifPresent(hint ->
                                 printSection("Your last run in watch failed with " + Excerpt.line(anomaly), hint)));
+        List<String> missed = choice.workspace()
+                .map(workspace -> workspace.missedGoals(choice.exercise()))
+                .orElse(List.of());
+        if (!missed.isEmpty()) {
+            printSection("Your node passed in watch, but misses the goal", String.join("\n", missed));
+        }
         out().println();
         out().println(nextStep(choice, shown));
         return ExitCodes.PASS;

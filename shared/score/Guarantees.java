@@ -4,6 +4,7 @@ import bench.run.Durability;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What a cheap design gives up, so that a learner's stronger design gets a fair yardstick. */
@@ -38,7 +39,22 @@ public final class Guarantees {
         return lost.isEmpty() ? "" : subject + " can " + String.join(", and can ", lost) + ".";
     }
 
+    /** Whether a design is as durable as the solution, reads as fresh, and survives every fault that it does. */
+    public static boolean keepsAllOf(Row solution, Row design) {
+        return givenUp(design.name(), design, solution).isEmpty()
+                && solution.failedUnder().containsAll(design.failedUnder());
+    }
+
+    /** Whether these figures can stand for the solution's durability and freshness. They never show durability. */
+    public static boolean areShownBy(Samples samples, Row solution) {
+        return solution.durabilityRank() == 0 && (lags(solution) || !lags(samples.figures()));
+    }
+
     private static boolean lags(Row row) {
-        return row.cost().figures().getOrDefault(Figure.LAG, 0.0) > 0;
+        return lags(row.cost().figures());
+    }
+
+    private static boolean lags(Map<Figure, Double> figures) {
+        return figures.getOrDefault(Figure.LAG, 0.0) > 0;
     }
 }

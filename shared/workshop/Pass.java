@@ -3,11 +3,14 @@ package workshop;
 import bench.source.Fingerprint;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import score.Change;
+import score.Figure;
+import score.Goal;
 import score.Samples;
 import workshop.exercise.Exercise;
 import workshop.judge.Judgement;
@@ -54,6 +57,21 @@ public record Pass(
     public List<Change> changesSince(Pass earlier) {
         boolean ranAlike = seeds.map(Seeds::simulated).equals(earlier.seeds.map(Seeds::simulated));
         return ranAlike && terms.equals(earlier.terms) ? Change.between(earlier.samples(), samples()) : List.of();
+    }
+
+    /** Describes each of the exercise's goals that this pass misses. */
+    public List<String> missedGoals(Exercise exercise) {
+        return Goal.missed(exercise.goals(), seeds.isPresent() ? samples().figures() : storedFigures());
+    }
+
+    private Map<Figure, Double> storedFigures() {
+        var known = new EnumMap<Figure, Double>(Figure.class);
+        for (Figure figure : Figure.values()) {
+            if (figures.containsKey(figure.key())) {
+                known.put(figure, figures.get(figure.key()));
+            }
+        }
+        return known;
     }
 
     private Samples samples() {

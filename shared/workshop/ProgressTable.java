@@ -14,7 +14,8 @@ import workshop.WorkspaceReport.Row;
 public final class ProgressTable {
     private static final String LEGEND = """
         + passed    s passed, solution seen    ~ changed since it passed
-        o started   x failed when verified     . not started    ? missing\
+        o started   x failed when verified     . not started    ? missing
+        g passed, goal missed\
         """;
 
     private final PrintWriter out;
@@ -37,6 +38,12 @@ public final class ProgressTable {
         String points = report.isWeighted() ? ", for " + report.points() + " of " + report.maxPoints() + " points" : "";
         out.println(report.passed() + " of " + report.exercises().size() + " exercises passed" + points + ".");
         remarks(report).forEach(remark -> out.println(Excerpt.escaped(remark)));
+        report.exercises().stream().filter(row -> !row.missedGoals().isEmpty()).forEach(this::printMissedGoals);
+    }
+
+    private void printMissedGoals(Row row) {
+        row.missedGoals().forEach(miss -> out.println(row.id() + " misses its goal: " + miss + "."));
+        out.println("For its hints, open " + row.id() + " in watch, and press h.");
     }
 
     /** Prints one line per learner, and one column per exercise. */
@@ -86,7 +93,7 @@ public final class ProgressTable {
 
     private static String symbol(Row row) {
         return switch (row.status()) {
-            case PASSED -> row.solutionSeen() ? "s" : "+";
+            case PASSED -> symbolOfPass(row);
             case FAILED -> "x";
             case STARTED -> "o";
             case CHANGED -> "~";
@@ -95,8 +102,18 @@ public final class ProgressTable {
         };
     }
 
+    private static String symbolOfPass(Row row) {
+        if (row.solutionSeen()) {
+            return "s";
+        }
+        return row.missedGoals().isEmpty() ? "+" : "g";
+    }
+
     private static String notes(Row row) {
         var notes = new ArrayList<String>();
+        if (!row.missedGoals().isEmpty()) {
+            notes.add("goal missed");
+        }
         if (row.status() == Status.CHANGED && !row.passedOtherTerms()) {
             notes.add("passed before the last edit");
         }

@@ -8,6 +8,7 @@ import bench.task.Task;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import score.Goal;
 import score.Limit;
 import workshop.exercise.Exercise;
 
@@ -41,7 +42,7 @@ public final class RuleText {
         return wrapped(text.lines().map(RuleText::withoutMarkup));
     }
 
-    /** Returns the task, followed by the options and limits that an assignment adds to the stage. */
+    /** Returns the task, followed by the options, limits and goals that an assignment adds to the stage. */
     public static List<String> task(Exercise exercise) {
         var added = new ArrayList<String>();
         if (exercise.isAssigned() && !exercise.options().isEmpty()) {
@@ -64,6 +65,13 @@ public final class RuleText {
                             "",
                             "These override the rules of stage "
                                     + exercise.stage().id() + ":"));
+        }
+        if (exercise.isAssigned()) {
+            for (Goal goal : exercise.goals()) {
+                added.add("");
+                added.add("Goal for %s: %s in the %s. A pass does not need it."
+                        .formatted(goal.figure().label(), goal.bound(), runs));
+            }
         }
         return wrapped(Stream.concat(exercise.task().lines(), added.stream()));
     }

@@ -264,6 +264,19 @@ public final class Workspace {
         return isEdited(exercise) ? Status.STARTED : Status.NOT_STARTED;
     }
 
+    /** Describes the goals that the exercise's pass misses. There are none unless it has passed as it is now. */
+    public List<String> missedGoals(Exercise exercise) {
+        return missedGoals(exercise, progress());
+    }
+
+    List<String> missedGoals(Exercise exercise, Progress progress) {
+        return progress.of(exercise.id())
+                .pass()
+                .filter(_ -> !exercise.goals().isEmpty() && status(exercise, progress) == Status.PASSED)
+                .map(pass -> pass.missedGoals(exercise))
+                .orElse(List.of());
+    }
+
     private static Status statusOfProgram(ExerciseProgress entry) {
         if (entry.pass().isPresent()) {
             return Status.PASSED;

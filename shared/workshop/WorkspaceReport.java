@@ -1,6 +1,7 @@
 package workshop;
 
 import bench.support.UserError;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ public record WorkspaceReport(
      * @param anomaly the anomaly of the most recent failure
      * @param reason why the file failed, if it was judged for this report
      * @param figures empty unless the status is {@code PASSED}
+     * @param missedGoals describes each goal that a pass misses
      * @param maxPoints what a pass is worth
      * @param passedOtherTerms whether the progress file has a pass of this code under other options or limits
      * @param replay the command that repeats the failure, if the file was judged for this report
@@ -63,6 +65,7 @@ public record WorkspaceReport(
             Optional<String> anomaly,
             Optional<String> reason,
             Map<String, Double> figures,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> missedGoals,
             int maxPoints,
             boolean passedOtherTerms,
             Optional<String> replay,
@@ -80,6 +83,7 @@ public record WorkspaceReport(
                     anomaly,
                     newReason,
                     figures,
+                    missedGoals,
                     maxPoints,
                     passedOtherTerms,
                     newReplay,
@@ -87,7 +91,7 @@ public record WorkspaceReport(
                     newPoints);
         }
 
-        private Row judged(Verification verification, Optional<String> original) {
+        private Row judged(Exercise exercise, Verification verification, Optional<String> original) {
             Optional<Rejected> failure =
                     verification instanceof Rejected rejected ? Optional.of(rejected) : Optional.empty();
             return new Row(
@@ -100,6 +104,7 @@ public record WorkspaceReport(
                     failure.flatMap(Rejected::anomaly),
                     failure.map(Rejected::reason),
                     verification instanceof Verification.Accepted(var pass) ? pass.figures() : Map.of(),
+                    verification instanceof Verification.Accepted(var pass) ? pass.missedGoals(exercise) : List.of(),
                     maxPoints,
                     passedOtherTerms,
                     failure.map(Rejected::replay),
@@ -143,6 +148,7 @@ public record WorkspaceReport(
             if (grader.isPresent() && needsJudging) {
                 Path file = workspace.file(exercise);
                 row = row.judged(
+                        exercise,
                         Verification.of(exercise, file, grader.get().verifier()),
                         grader.get().published().sameAs(file, exercise.stage()));
             }
@@ -199,6 +205,7 @@ public record WorkspaceReport(
                 entry.lastAnomaly(),
                 Optional.empty(),
                 hasPassed ? entry.pass().orElseThrow().figures() : Map.of(),
+                workspace.missedGoals(exercise, progress),
                 exercise.points(),
                 workspace.passedOtherTerms(exercise, progress),
                 Optional.empty(),

@@ -92,6 +92,9 @@ class AssignmentFileTest {
         '# more'    | starter = "Gone.java"   | 13 | no such file
         '# more'    | starter = "../A.java"   | 13 | inside the assignment
         '# more'    | solution = "/A.java"    | 13 | inside the assignment
+        '# more'    | goal = 5                | 13 | a table
+        '# more'    | goal = { wait_ms = 0 }  | 13 | no node can get wait_ms below 0
+        '# more'    | goal.worst_lag_ms = 9   | 13 | needs the kafka workload
         ok_percent  | max_latency_ms          | 15 | use wait_ms
         = 90        | = 101                   | 15 | from 0 to 100
         = 0.5       | = nan                   | 16 | from 0 up

@@ -123,6 +123,13 @@ public record Exercise(
                 anomaly);
     }
 
+    /** Returns words such as "hint 2 of 3", or nothing if no hint is left. */
+    public Optional<String> hintAfter(int hintsShown) {
+        return hintsShown < hints.size()
+                ? Optional.of("hint " + (hintsShown + 1) + " of " + hints.size())
+                : Optional.empty();
+    }
+
     /** Whether the hint for {@code seenAnomaly} would reveal the bug sooner than the exercise's own hints do. */
     public boolean isSpoiledBy(String seenAnomaly, int hintsShown) {
         return isFindTheBug() && seenAnomaly.equals(anomaly) && hintsShown < hints.size();

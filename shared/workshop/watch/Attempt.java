@@ -17,6 +17,7 @@ final class Attempt {
     private String fingerprint = "";
     private Optional<Judgement> judgement = Optional.empty();
     private boolean hasOwnThreads;
+    private boolean hasTakenHint;
     private List<Line> explanation = List.of();
     private Optional<List<String>> explainedLog = Optional.empty();
 
@@ -42,6 +43,20 @@ final class Attempt {
         return hasOwnThreads;
     }
 
+    void markHintTaken() {
+        hasTakenHint = true;
+    }
+
+    /** Whether the verdict has offered a new hint, which the learner has not asked for yet. */
+    boolean offersHint() {
+        return !hasTakenHint && missesGoal();
+    }
+
+    boolean missesGoal() {
+        return judgement.orElse(null) instanceof Judgement.Passed passed
+                && !Pass.of(fingerprint, passed).missedGoals(exercise).isEmpty();
+    }
+
     /** Returns how a pass moved the figures. Call this before {@link #conclude}, which replaces the recorded pass. */
     List<Change> changes(Judgement verdict, Baselines baselines) {
         return verdict instanceof Judgement.Passed passed
@@ -52,6 +67,7 @@ final class Attempt {
     /** Keeps the judgement, and records it in the workspace's progress. */
     void conclude(Judgement verdict, Workspace workspace) {
         judgement = Optional.of(verdict);
+        hasTakenHint = false;
         switch (verdict) {
             case Judgement.Passed passed -> workspace.recordPass(exercise, Pass.of(fingerprint, passed));
             case Judgement.Failed failed -> workspace.recordFailure(exercise, Optional.of(failed.anomaly()));

@@ -60,7 +60,8 @@ final class FigureTable {
             lines.add(Line.aside("  Changes are averages over "
                     + changes.getFirst().seeds() + " seeds, with a confidence interval."));
         }
-        best.ifPresent(_ -> lines.add(Line.aside("  Record is our correct design with the fewest server messages.")));
+        best.ifPresent(
+                _ -> lines.add(Line.aside("  Record is our cheapest design with the guarantees of the reference.")));
         scoreboard.ifPresent(
                 board -> board.notes(passed.samples()).forEach(note -> lines.add(Line.aside("  " + note))));
         return lines;

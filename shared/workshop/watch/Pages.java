@@ -53,6 +53,12 @@ final class Pages {
                         : end + " The chapter has more: " + ChapterLink.of(exercise));
     }
 
+    static Line offerOfHint(Exercise exercise, int shown) {
+        return Line.plain(exercise.hintAfter(shown)
+                .map(hint -> "  Press " + Action.HINT.key() + " for " + hint + ".")
+                .orElseGet(() -> "  No hint is left. The chapter has more."));
+    }
+
     static List<Line> log(List<String> log) {
         if (log.isEmpty()) {
             return List.of(
@@ -116,10 +122,11 @@ final class Pages {
         return section("The reference solution", ExerciseSource.solution(exercise));
     }
 
-    static Screen.Choice choice(Exercise exercise, Status status) {
+    static Screen.Choice choice(Exercise exercise, Status status, boolean missesGoal) {
         String state = switch (status) {
             case NOT_STARTED -> "";
-            case STARTED, PASSED, FAILED -> status.word();
+            case STARTED, FAILED -> status.word();
+            case PASSED -> missesGoal ? "passed, goal missed" : status.word();
             case CHANGED -> exercise.isAssigned() ? "changed since it passed" : "edited since it passed";
             case MISSING -> "file is missing";
         };

@@ -21,11 +21,12 @@ import workshop.exercise.Exercise;
 /**
  * The measured figures of a stage's reference solution, and of its record.
  *
- * @param best the correct variant that sends the fewest server messages, if it beats the reference solution
+ * @param best the correct variant with the guarantees of the reference solution and the fewest server messages, if it
+ *     beats that solution
  * @param stronger a correct variant that keeps the guarantees which the reference solution gives up
  */
 record Scoreboard(Row reference, Optional<Row> best, Optional<Row> stronger) {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
+    static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
@@ -53,10 +54,12 @@ record Scoreboard(Row reference, Optional<Row> best, Optional<Row> stronger) {
                 .toList();
     }
 
-    private static Scoreboard of(List<Row> rows) {
+    /** @param rows those of a stage, the reference solution first */
+    static Scoreboard of(List<Row> rows) {
         Row reference = rows.getFirst();
         Optional<Row> best = rows.stream()
-                .filter(row -> row.isRight() && Change.improves(Figure.SERVERS, reference.samples(), row.samples()))
+                .filter(row -> row.isRight() && Guarantees.keepsAllOf(reference, row))
+                .filter(row -> Change.improves(Figure.SERVERS, reference.samples(), row.samples()))
                 .min(Comparator.comparingDouble(
                         row -> row.cost().serverMsgsPerOp().mean()));
         return new Scoreboard(reference, best, Guarantees.strongerThanSolution(rows));
@@ -67,7 +70,7 @@ record Scoreboard(Row reference, Optional<Row> best, Optional<Row> stronger) {
                 reference.onFirst(seeds), best.map(row -> row.onFirst(seeds)), stronger.map(row -> row.onFirst(seeds)));
     }
 
-    /** Names the other designs, says what the cheaper ones give up, and whether the learner has beaten them. */
+    /** Names the other designs, says what the reference gives up, and whether the learner has beaten them. */
     List<String> notes(Samples learners) {
         var notes = new ArrayList<String>();
         stronger.ifPresent(row -> {
@@ -76,7 +79,6 @@ record Scoreboard(Row reference, Optional<Row> best, Optional<Row> stronger) {
                     .formatted(row.name(), Figure.SERVERS.cell(row.cost().figures()), Figure.SERVERS.label()));
         });
         notes.add(standing(learners));
-        best.ifPresent(row -> notes.add(Guarantees.givenUp(row.name(), row, stronger.orElse(reference))));
         notes.removeIf(String::isEmpty);
         return notes;
     }
@@ -86,7 +88,10 @@ record Scoreboard(Row reference, Optional<Row> best, Optional<Row> stronger) {
         Samples ours = best.orElse(reference).samples();
         String holder = best.map(row -> row.name() + ": " + row.idea()).orElse("the reference");
         if (Change.improves(Figure.SERVERS, ours, learners)) {
-            return "You have beaten our record for messages, held by " + holder + ".";
+            return Guarantees.areShownBy(learners, reference)
+                    ? "You have beaten our record for messages, held by " + holder + "."
+                    : "Your node sent fewer messages than " + holder + ". A record also needs the guarantees of"
+                            + " the reference, which these runs do not show. To measure yours, use score.";
         }
         boolean looksLower = Change.of(Figure.SERVERS, ours, learners)
                 .filter(change -> change.after() < change.before())

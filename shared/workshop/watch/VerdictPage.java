@@ -5,6 +5,7 @@ import bench.support.Repository;
 import java.util.ArrayList;
 import java.util.List;
 import score.Change;
+import score.Goal;
 import workshop.ChapterLink;
 import workshop.exercise.Exercise;
 import workshop.judge.JudgeEvent;
@@ -18,10 +19,11 @@ final class VerdictPage {
      * A failed run's verdict ends where its {@link #explanation} will follow.
      *
      * @param changes how a pass moved the figures, if there is an earlier pass to compare it with
+     * @param hintsShown how many hints the learner has seen, so that a missed goal can offer the next
      */
-    static List<Line> of(Exercise exercise, Judgement judgement, List<Change> changes) {
+    static List<Line> of(Exercise exercise, Judgement judgement, List<Change> changes, int hintsShown) {
         return switch (judgement) {
-            case Judgement.Passed passed -> passed(exercise, passed, changes);
+            case Judgement.Passed passed -> passed(exercise, passed, changes, hintsShown);
             case Judgement.Failed failed -> failed(failed);
             case Judgement.Inconclusive inconclusive ->
                 titled("✗ Vacuous: no run failed, but the runs prove nothing", inconclusive.reason());
@@ -66,9 +68,18 @@ final class VerdictPage {
         return lines;
     }
 
-    private static List<Line> passed(Exercise exercise, Judgement.Passed passed, List<Change> changes) {
+    private static List<Line> passed(Exercise exercise, Judgement.Passed passed, List<Change> changes, int hintsShown) {
         var lines = new ArrayList<Line>();
-        lines.add(Line.success("✓ Exercise " + exercise.id() + " passed"));
+        String title = "✓ Exercise " + exercise.id() + " passed";
+        List<String> missed = Goal.missed(exercise.goals(), passed.samples().figures());
+        if (missed.isEmpty()) {
+            lines.add(Line.success(title));
+        } else {
+            lines.add(Line.heading(title + ", but misses its goal"));
+            missed.forEach(miss -> lines.add(Line.plain("  " + miss)));
+            lines.add(Pages.offerOfHint(exercise, hintsShown));
+            lines.add(Line.BLANK);
+        }
         passed.runs().forEach(run -> lines.add(Line.aside("  " + run)));
         lines.add(Line.BLANK);
         lines.addAll(FigureTable.of(passed, changes, Scoreboard.of(exercise, Repository.root())));

@@ -208,7 +208,7 @@ public final class WatchSession {
     }
 
     private void onJudgement(Judgement judgement) {
-        screen.appendResult(VerdictPage.of(exercise, judgement, attempt.changes(judgement, baselines)));
+        screen.appendResult(VerdictPage.of(exercise, judgement, attempt.changes(judgement, baselines), hintsShown()));
         showChecklist(checklist.with(
                 switch (judgement) {
                     case Judgement.Passed _ -> Checklist.State.PASSED;
@@ -225,7 +225,7 @@ public final class WatchSession {
             if (isSimulated()) {
                 screen.appendResult(List.of(Pages.offerOfCluster()));
             }
-            screen.appendResult(List.of(Line.success(whatComesNext())));
+            screen.appendResult(List.of(whatComesNext()));
         }
         showHeader();
         if (livePage == LivePage.LOG) {
@@ -249,11 +249,18 @@ public final class WatchSession {
         return !workspace.isForProgram() && !attempt.hasOwnThreads();
     }
 
-    private String whatComesNext() {
-        return workspace
+    private int hintsShown() {
+        return workspace.progress().of(exercise.id()).hintsShown();
+    }
+
+    private Line whatComesNext() {
+        if (attempt.missesGoal()) {
+            return Line.plain("Keep going to reach the goal. Your pass counts if you stop here.");
+        }
+        return Line.success(workspace
                 .nextAfter(exercise)
                 .map(next -> "Press " + Action.NEXT.key() + " for exercise " + next.id() + " (" + next.title() + ").")
-                .orElse("You have passed every exercise. Well done!");
+                .orElse("You have passed every exercise. Well done!"));
     }
 
     private void onExplanation(JudgeEvent.Explained explained) {
@@ -329,10 +336,12 @@ public final class WatchSession {
         livePage = LivePage.LOG;
     }
 
-    /** Coming back to the hints reveals no new one. Asking again while they are in view does. */
+    /** Coming back to the hints reveals no new one, unless the verdict offered it. Asking while they are in view does. */
     private void showHints(boolean wereInView) {
-        int known = workspace.progress().of(exercise.id()).hintsShown();
-        int shown = known == 0 || wereInView ? workspace.revealHint(exercise) : known;
+        int known = hintsShown();
+        boolean wantsNext = wereInView || attempt.offersHint();
+        int shown = known == 0 || wantsNext ? workspace.revealHint(exercise) : known;
+        attempt.markHintTaken();
         var lines = new ArrayList<Line>();
         attempt.failure()
                 .map(Judgement.Failed::anomaly)
@@ -345,7 +354,7 @@ public final class WatchSession {
             lines.addAll(Pages.hint(exercise, number));
         }
         lines.add(Pages.afterHints(exercise, shown));
-        screen.showPage(lines, wereInView ? newest : 0);
+        screen.showPage(lines, wantsNext ? newest : 0);
         livePage = LivePage.HINTS;
     }
 
@@ -354,7 +363,8 @@ public final class WatchSession {
             showNotice("This exercise came without a solution.");
             return;
         }
-        if (workspace.status(exercise) == Status.PASSED) {
+        if (workspace.status(exercise) == Status.PASSED
+                && workspace.missedGoals(exercise).isEmpty()) {
             screen.showPage(Pages.solution(exercise), 0);
             return;
         }
@@ -383,7 +393,10 @@ public final class WatchSession {
 
     private void showList() {
         List<Screen.Choice> choices = workspace.catalog().exercises().stream()
-                .map(each -> Pages.choice(each, workspace.status(each)))
+                .map(each -> Pages.choice(
+                        each,
+                        workspace.status(each),
+                        !workspace.missedGoals(each).isEmpty()))
                 .toList();
         screen.showList(choices, Math.max(0, workspace.catalog().ids().indexOf(exercise.id())));
     }

@@ -5,16 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
+import bench.run.Durability;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import score.Change;
 import score.Figure;
+import score.Goal;
 import score.Interval;
 import score.Row;
+import score.Samples;
+import tools.jackson.databind.node.ObjectNode;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 import workshop.judge.ExerciseCheck;
@@ -57,7 +63,63 @@ class ScoreboardTest {
                 "The task allows that. 5b-list-cas avoids it");
         assertContains(
                 notesOnReference("5c-prefix"), "The reference can lose acknowledged data", "5c-journal avoids it");
-        assertContains(notesOnReference("4"), "The record for messages is", "can lose acknowledged data");
+    }
+
+    @Test
+    void recordHasTheGuaranteesOfTheReference() {
+        Row solution = row("solution", 10, 0, Durability.ALL_CRASH);
+        List<Row> rows = List.of(
+                solution,
+                row("less-durable", 1, 0, Durability.ONE_CRASH),
+                row("lagging", 2, 100, Durability.ALL_CRASH),
+                row("fragile", 3, 0, Durability.ALL_CRASH, "loss"),
+                row("as-strong", 4, 0, Durability.ALL_CRASH));
+
+        assertEquals(Optional.of("as-strong"), Scoreboard.of(rows).best().map(Row::name));
+        assertEquals(Optional.empty(), Scoreboard.of(rows.subList(0, 4)).best());
+    }
+
+    @Test
+    void fewerMessagesAloneDoNotBeatARecordWithGuaranteesThatTheRunsDoNotShow() {
+        var durable = Scoreboard.of(List.of(row("solution", 10, 0, Durability.ALL_CRASH)));
+        var fresh = Scoreboard.of(List.of(row("solution", 10, 0, Durability.NONE)));
+
+        assertContains(durable.notes(samples(1, 0)).toString(), "A record also needs the guarantees");
+        assertContains(fresh.notes(samples(1, 100)).toString(), "A record also needs the guarantees");
+        assertContains(fresh.notes(samples(1, 0)).toString(), "You have beaten our record");
+    }
+
+    @Test
+    void everyGoalIsMeasuredAndTheReferenceMeetsIt() {
+        for (Exercise exercise : CATALOG.exercises()) {
+            for (Goal goal : exercise.goals()) {
+                Map<Figure, Double> figures = Scoreboard.of(exercise, COURSE)
+                        .orElseThrow()
+                        .reference()
+                        .cost()
+                        .figures();
+
+                assertTrue(figures.containsKey(goal.figure()), exercise.id());
+                assertEquals(List.of(), Goal.missed(List.of(goal), figures), exercise.id());
+            }
+        }
+    }
+
+    /** Returns a correct design. Only its name, its figures and its guarantees are its own. */
+    private static Row row(String name, double messages, double lagMillis, Durability durability, String... brokenBy) {
+        Row model = Scoreboard.of(exercise("3c"), COURSE).orElseThrow().reference();
+        ObjectNode json = Scoreboard.MAPPER.valueToTree(model);
+        json.put("name", name).putPOJO("durability", durability).putPOJO("failed_under", brokenBy);
+        json.withObject("/cost").put("worst_lag_ms", lagMillis);
+        json.withObject("/cost/server_msgs_per_op").put("mean", messages);
+        json.withObject("/origin").putPOJO("by_seed", samples(messages, lagMillis));
+        return Scoreboard.MAPPER.readValue(Scoreboard.MAPPER.writeValueAsString(json), Row.class);
+    }
+
+    private static Samples samples(double messages, double lagMillis) {
+        return new Samples(Map.of(
+                Figure.SERVERS.key(), Collections.nCopies(10, messages),
+                Figure.LAG.key(), Collections.nCopies(10, lagMillis)));
     }
 
     private static String notesOnReference(String id) {
