@@ -39,9 +39,10 @@ public final class Guarantees {
         return lost.isEmpty() ? "" : subject + " can " + String.join(", and can ", lost) + ".";
     }
 
-    /** Whether a design is as durable as the solution, reads as fresh, and survives every fault that it does. */
+    /** Whether a design is known to be as durable as the solution, reads as fresh, and survives every fault that it does. */
     public static boolean keepsAllOf(Row solution, Row design) {
-        return givenUp(design.name(), design, solution).isEmpty()
+        return design.durabilityRank() >= solution.durabilityRank()
+                && (lags(solution) || !lags(design))
                 && solution.failedUnder().containsAll(design.failedUnder());
     }
 

@@ -71,12 +71,13 @@ class ScoreboardTest {
         List<Row> rows = List.of(
                 solution,
                 row("less-durable", 1, 0, Durability.ONE_CRASH),
+                row("unknown", 1, 0, null),
                 row("lagging", 2, 100, Durability.ALL_CRASH),
                 row("fragile", 3, 0, Durability.ALL_CRASH, "loss"),
                 row("as-strong", 4, 0, Durability.ALL_CRASH));
 
         assertEquals(Optional.of("as-strong"), Scoreboard.of(rows).best().map(Row::name));
-        assertEquals(Optional.empty(), Scoreboard.of(rows.subList(0, 4)).best());
+        assertEquals(Optional.empty(), Scoreboard.of(rows.subList(0, 5)).best());
     }
 
     @Test
@@ -110,6 +111,7 @@ class ScoreboardTest {
         Row model = Scoreboard.of(exercise("3c"), COURSE).orElseThrow().reference();
         ObjectNode json = Scoreboard.MAPPER.valueToTree(model);
         json.put("name", name).putPOJO("durability", durability).putPOJO("failed_under", brokenBy);
+        json.putArray("survived").add("crash");
         json.withObject("/cost").put("worst_lag_ms", lagMillis);
         json.withObject("/cost/server_msgs_per_op").put("mean", messages);
         json.withObject("/origin").putPOJO("by_seed", samples(messages, lagMillis));
