@@ -29,7 +29,12 @@ final class LogColumns {
             "--key-count 1 --concurrency 16 --max-writes-per-key 200 --latency 5 --time-limit 3";
 
     private static final List<String> LADDER = List.of(
-            "5b", "variants/5c-cached", "variants/5c-one-sequence", "variants/5c-announced", "variants/5c-rounds", "5c");
+            "5b",
+            "variants/5c-cached",
+            "variants/5c-one-sequence",
+            "variants/5c-announced",
+            "variants/5c-rounds",
+            "5c");
     private static final List<String> OWNERS = List.of("variants/5c-single-owner", "variants/5c-owners");
 
     private static final int LOGS = 100;
@@ -59,7 +64,8 @@ final class LogColumns {
     }
 
     private static Experiments.Measured longLog() throws SourceProblem {
-        var designs = List.of("variants/5b-offsets-replicated", "variants/5b-entry-a-message", "5b", "variants/5b-list-cas");
+        var designs =
+                List.of("variants/5b-offsets-replicated", "variants/5b-entry-a-message", "5b", "variants/5b-list-cas");
         String heading = "server bytes of a send to a log of 1,000 messages";
         return inClusters(heading, Figure.BYTES, designs, LogColumns::bytesOfASendToALongLog);
     }
@@ -95,15 +101,17 @@ final class LogColumns {
         List<String> slowerReaders = List.of("5c", "variants/5c-no-prefetch", "variants/5c-single-reads");
         var crowd = new VariedRun("5c", "--node-count 9 --latency 50", SEEDS);
         var fiveNodes = new VariedRun("5c", "--node-count 5 --time-limit 5", SEEDS);
-        var manyKeys = new VariedRun("5c", "--node-count 5 --time-limit 2", SEEDS);
-        var hotKey = new VariedRun("5c", "--node-count 5 --time-limit 2 --key-count 1 --max-writes-per-key 2000", SEEDS);
+        var manyKeys = new VariedRun("5c", "--node-count 5 --time-limit 2", 10);
+        var hotKey = new VariedRun("5c", "--node-count 5 --time-limit 2 --key-count 1 --max-writes-per-key 2000", 10);
         var contention = new VariedRun("5c", CONTENTION, SEEDS);
         var figures = new TreeMap<String, Experiments.Measured>();
         figures.put("crowd-ok", crowd.measure(Figure.OK, "on nine nodes with 50 ms of latency", LADDER));
         figures.put("five-servers", fiveNodes.serverMessages("on five nodes", List.of("5c")));
         figures.put("spread", manyKeys.measure(Figure.BUSIEST, "with many keys", OWNERS));
         figures.put("hot", hotKey.measure(Figure.BUSIEST, "with one key", OWNERS));
-        figures.put("contended-ops", contention.measure(Figure.OPS, "with 16 clients on one log", List.of("5c", "variants/5c-owners")));
+        figures.put(
+                "contended-ops",
+                contention.measure(Figure.OPS, "with 16 clients on one log", List.of("5c", "variants/5c-owners")));
         figures.put("lost", lostLogs());
         figures.put("backlog", waits("wait of a consumer with a backlog", slowerReaders, LogColumns::backlogWait));
         figures.put("restart", restart("5c"));
@@ -112,7 +120,8 @@ final class LogColumns {
 
     private static Experiments.Measured waits(
             String heading, List<String> designs, Function<Cluster<Node>, Duration> experiment) throws SourceProblem {
-        return inClusters(heading + " (ms)", Figure.WAIT, designs, experiment.andThen(wait -> (double) wait.toMillis()));
+        return inClusters(
+                heading + " (ms)", Figure.WAIT, designs, experiment.andThen(wait -> (double) wait.toMillis()));
     }
 
     /** Makes the experiment on two nodes of each design, once for each seed. */

@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
  * :columns-main: servers p50              the columns; by default those of :columns:
  * </pre>
  *
- * <p>Of a step and its baseline, one extends the other and overrides a method or two. {@code LaddersTest} checks that.
+ * <p>Of a step and its baseline, one extends the other and overrides a method or two. {@code LaddersTest} checks that,
+ * and lists the few steps that need a file of their own. A stage with the same run, such as {@code 5b}, can be a row.
  *
  * @param designs the names of its rows, as in {@link Score#name}
  * @param steps one for each row but the first

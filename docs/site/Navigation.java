@@ -27,7 +27,7 @@ record Navigation(Path root) {
     private List<String> cells(Course.Entry lesson) throws IOException {
         String link = "xref:%s[%s]".formatted(address(INDEX, lesson.source()), Course.fullTitle(lesson));
         if (!lesson.isChapter()) {
-            String kind = lesson.stage().isPresent() ? "Another design: " : "Background: ";
+            String kind = lesson.stage().isPresent() ? "Further: " : "Background: ";
             return List.of("", kind + link, lesson.teaches(), "", "", "");
         }
         return List.of(

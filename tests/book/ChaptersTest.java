@@ -121,7 +121,7 @@ class ChaptersTest {
     }
 
     @ParameterizedTest(name = "{1}")
-    @CsvSource({"3b, networks-and-faults, 3c", "3e, consistency-models, 4", "5b, time-and-clocks, 5c"})
+    @CsvSource({"3b, networks-and-faults, 3c", "3e, consistency-models, 4", "5c-owners, time-and-clocks, 5c-watermark"})
     void aConceptPageComesBeforeTheChapterThatNeedsIt(String previous, String concept, String next) throws IOException {
         String link = "xref:../docs/" + concept + ".adoc[";
         assertContains(Files.readString(Path.of("challenges/README.adoc")), link);

@@ -27,6 +27,10 @@ class LaddersTest {
     private static final int MAX_OVERRIDES = 2;
     private static final int MAX_CHANGED_LINES = 20;
 
+    /** The steps that replace a node's data structures, which no override can do, by the files of baseline and step. */
+    private static final Set<List<String>> RESTRUCTURINGS =
+            Set.of(List.of("5c-cached.java", "5c-one-sequence.java"), List.of("5c-announced.java", "5c-rounds.java"));
+
     static List<Course.Entry> chapters() {
         return Course.written(ROOT).stream()
                 .filter(page -> page.stage().isPresent())
@@ -55,7 +59,9 @@ class LaddersTest {
         "8b, answer, any-candidate, true",
         "8b, any-candidate, local-reads, false",
         "3d, hardened, answer, false",
-        "5c, uncached, answer, false"
+        "5c, cached, 5b, true",
+        "5c, one-sequence, 5b, false",
+        "5c, announced, answer, false"
     })
     void tellsAStepFromAnotherProgram(String stage, String design, String baseline, boolean isStep) throws IOException {
         assertEquals(isStep, isOneStep(stage, design, baseline));
@@ -66,6 +72,9 @@ class LaddersTest {
         DesignFile after = DesignFile.of(ROOT, stage, design);
         DesignFile before = DesignFile.of(ROOT, stage, baseline);
         assertFalse(after.equals(before), design + " is its own baseline");
+        if (RESTRUCTURINGS.contains(List.of(fileName(before), fileName(after)))) {
+            return keepsMostOf(before, after);
+        }
         if (after.parent().equals(Optional.of(before))) {
             return overrides(after).size() <= MAX_OVERRIDES;
         }
@@ -80,6 +89,27 @@ class LaddersTest {
                     && overrides(after).size() <= MAX_OVERRIDES;
         }
         return Math.max(linesOnlyIn(after, before), linesOnlyIn(before, after)) <= MAX_CHANGED_LINES;
+    }
+
+    private static String fileName(DesignFile design) {
+        return design.path().getFileName().toString();
+    }
+
+    /** Whether more than half of the baseline's lines, with those that it inherits, are in the step too. */
+    private static boolean keepsMostOf(DesignFile baseline, DesignFile step) throws IOException {
+        List<String> removed = inheritedCode(baseline);
+        int total = removed.size();
+        inheritedCode(step).forEach(removed::remove);
+        return 2 * removed.size() < total;
+    }
+
+    private static List<String> inheritedCode(DesignFile design) throws IOException {
+        var lines = new ArrayList<>(code(design));
+        Optional<DesignFile> parent = design.parent();
+        if (parent.isPresent()) {
+            lines.addAll(inheritedCode(parent.get()));
+        }
+        return lines;
     }
 
     private static Set<String> overrides(DesignFile design) throws IOException {

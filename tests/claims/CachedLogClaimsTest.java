@@ -14,80 +14,27 @@ import sim.Cluster;
 final class CachedLogClaimsTest extends LogExperiments {
     private static final String PAGE = "challenges/5c.adoc";
     private static final String SOLUTION = "challenges/5c.java";
-    private static final String RANDOM_ID = "Long.toHexString(random().nextLong())";
+    private static final String STARTER = "challenges/exercises/5c-log.java";
     private static final Duration A_MOMENT = Duration.ofMillis(100);
 
-    @Claim(page = PAGE, says = "Unless a producer sends to this log through n1, its consumers never see 702")
-    void aStaleCounterHarmsOnlyPolls() {
-        assertEquals(List.of(7L), afterThePeerAppends("5c-counter-hint"));
-        assertEquals(List.of(), afterThePeerAppends("5c-trusted-counter"));
+    @Claim(page = PAGE, says = "5c-log.java` reports as `unseen`")
+    void theStarterMissesMessages() {
+        check(STARTER, "").failsWith("unseen");
     }
 
-    /** Returns what n1 polls after a send to n0. A send to n1 then repairs its cache. */
-    private List<Long> afterThePeerAppends(String design) {
-        var cluster = start(2, design);
-        sendMany(cluster, "n1", 3);
-        send(cluster, "n0", 7);
+    @Claim(page = PAGE, says = "its consumers never see 702, or any later message")
+    void aCachedFreeSlotEndsTheLog() throws Exception {
+        assertEquals(List.of(), pollAgainAfterTwoSends(start(2, copyOf(STARTER))));
+        assertEquals(List.of(702L, 703L), pollAgainAfterTwoSends(start(2, "5c-cached")));
+    }
+
+    private static List<Long> pollAgainAfterTwoSends(Cluster<Node> cluster) {
+        send(cluster, "n0", 701);
+        assertEquals(List.of(), poll(cluster, "n1", 1));
+        send(cluster, "n0", 702);
+        send(cluster, "n1", 703);
         cluster.runFor(A_WHILE);
-        List<Long> polled = poll(cluster, "n1", 3);
-        assertEquals(4, send(cluster, "n1", 9));
-        assertEquals(List.of(7L, 9L), poll(cluster, "n1", 3));
-        return polled;
-    }
-
-    @Claim(page = PAGE, says = "n0 would mistake its own message for a rival's")
-    void aClaimIsSafeToRepeat() throws Exception {
-        var createIfAbsent = copyOf(SOLUTION).replacing("claim, claim)", "Claim.EMPTY, claim)");
-        assertEquals(List.of(10L, 10L), afterALostReply(start(2, createIfAbsent)));
-        assertEquals(List.of(10L), afterALostReply(start(2, "5c")));
-    }
-
-    private static List<Long> afterALostReply(Cluster<Node> cluster) {
-        var lost = cluster.network().drop(ofType("cas_ok"));
-        var reply = cluster.client("n0").send(new Send(KEY, 10));
-        cluster.runFor(A_MOMENT);
-        lost.cancel();
-        reply.await();
-        return poll(cluster, "n1", 0);
-    }
-
-    @Claim(page = PAGE, says = "n1 would mistake n0's message for its own")
-    void theIdTellsEqualMessagesApart() throws Exception {
-        var bare = start(2, copyOf(SOLUTION).replacing(RANDOM_ID, "\"\""));
-        bare.network().isolate("n0");
-        assertEquals(List.of(0L, 0L), List.of(send(bare, "n0", 10), send(bare, "n1", 10)));
-        var cluster = start(2, "5c");
-        cluster.network().isolate("n0");
-        assertEquals(List.of(0L, 1L), List.of(send(cluster, "n0", 10), send(cluster, "n1", 10)));
-    }
-
-    @Claim(page = PAGE, says = "a counter in memory would repeat itself after a restart")
-    void theIdIsRandom() throws Exception {
-        var counting = copyOf(SOLUTION)
-                .replacing(RANDOM_ID, "id() + claims++")
-                .replacing("LogNode() {", "int claims; LogNode() {");
-        assertEquals(0, offsetAfterARestart(start(2, counting)));
-        assertEquals(1, offsetAfterARestart(start(2, "5c")));
-    }
-
-    private static long offsetAfterARestart(Cluster<Node> cluster) {
-        send(cluster, "n0", 10);
-        cluster.restart("n0");
-        return send(cluster, "n0", 10);
-    }
-
-    @Claim(page = PAGE, says = "Consumers see the message, although it was never acknowledged")
-    void aProducersRetryAppendsTwice() {
-        var cluster = start(2, "5c");
-        var lost = cluster.network().hold(ofType("cas_ok"));
-        var reply = cluster.client("n0").send(new Send(KEY, 7));
-        cluster.runFor(A_MOMENT);
-        assertFalse(reply.isDone());
-        cluster.crash("n0");
-        lost.release();
-        assertEquals(List.of(7L), poll(cluster, "n1", 0));
-        send(cluster, "n1", 7);
-        assertEquals(List.of(7L, 7L), poll(cluster, "n1", 0));
+        return poll(cluster, "n1", 1);
     }
 
     @Claim(page = PAGE, says = "its poll would miss an acknowledged message")
@@ -104,13 +51,13 @@ final class CachedLogClaimsTest extends LogExperiments {
     }
 
     @Claim(page = PAGE, says = "n1's next claim is refused, and it must read the slot too: four messages")
-    void anAnnouncementSavesTwoRequests() {
-        assertEquals(3, requestsOfASendAfterThePeers("5c-silent"));
-        assertEquals(1, requestsOfASendAfterThePeers("5c"));
+    void anAnnouncementSavesTwoRequests() throws Exception {
+        var silent = copyOf(SOLUTION).replacing("announce(round.slot, claim);", "");
+        assertEquals(3, requestsOfASendAfterThePeers(start(2, silent)));
+        assertEquals(1, requestsOfASendAfterThePeers(start(2, "5c")));
     }
 
-    private int requestsOfASendAfterThePeers(String design) {
-        var cluster = start(2, design);
+    private static int requestsOfASendAfterThePeers(Cluster<Node> cluster) {
         send(cluster, "n0", 7);
         cluster.runFor(A_MOMENT);
         return sentDuring(cluster, LogExperiments::isToStore, () -> send(cluster, "n1", 8))
@@ -136,9 +83,8 @@ final class CachedLogClaimsTest extends LogExperiments {
     }
 
     @Claim(page = PAGE, says = "the loser's clients never get a reply")
-    void withoutSkippingANodeStarves() throws Exception {
-        var neverSkips = copyOf(SOLUTION).replacing("chooseSlot(skip)", "chooseSlot(0)");
-        assertFalse(servesBesideABusyNode(start(2, neverSkips)));
+    void withoutSkippingANodeStarves() {
+        assertFalse(servesBesideABusyNode(start(2, "5c-rounds")));
         assertTrue(servesBesideABusyNode(start(2, "5c")));
     }
 

@@ -26,22 +26,6 @@ final class DrawnFailuresTest {
         }
     }
 
-    @Claim(page = "challenges/5c.adoc", says = "n1 trusts its cached counter, so its polls never return 702")
-    void aPollTrustsAStaleCounter() throws IOException {
-        assertDrawn(
-                "5c-trusted-counter",
-                step("client sends 701", "n1 receives {type:send,key:9,msg:701}"),
-                step("counter = 1", "lin-kv sets values[next 9] to 1"),
-                step("cached counter 1", "n1 sets cachedCounters[9] to 1"),
-                step("offset 0: 701", "n1 sends {type:write,key:message 9 0,value:701}"),
-                step("client sends 702", "n0 receives {type:send,key:9,msg:702}"),
-                step("counter = 2", "lin-kv sets values[next 9] to 2"),
-                step("cached counter 2", "n0 sets cachedCounters[9] to 2"),
-                step("offset 1: 702", "n0 sends {type:write,key:message 9 1,value:702}"),
-                step("returns 701", "n1 sends {type:poll_ok,msgs:{9:[[0,701]]}}", "offsets:{9:0}"),
-                step("returns 701, 702", "n0 sends {type:poll_ok,msgs:{9:[[0,701],[1,702]]}}", "offsets:{9:0}"));
-    }
-
     @Claim(page = "challenges/5c-watermark.adoc", says = "so the consumer skips offsets 2 and 4")
     void aPollOvertakesABatch() throws IOException {
         assertDrawn(

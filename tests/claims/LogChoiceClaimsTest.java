@@ -11,7 +11,7 @@ import sim.SentMessage;
 
 /** What the comparison of stage 5c's designs says about the logs in lin-kv and the owners. */
 final class LogChoiceClaimsTest extends LogExperiments {
-    private static final String PAGE = "challenges/5c-watermark.adoc";
+    private static final String PAGE = "challenges/5c-choosing.adoc";
 
     @Claim(page = PAGE, says = "if polls must be fresh and nothing may be lost")
     void theCachedLogShowsEveryMessageAtOnceAndAfterACrash() {
@@ -37,21 +37,10 @@ final class LogChoiceClaimsTest extends LogExperiments {
         assertEquals(List.of(7L), poll(cluster, "n1", 0));
     }
 
-    @Claim(page = PAGE, says = "a duplicated compare-and-set can append a message twice")
-    void onlySlotsSurviveADuplicatedCas() {
-        assertEquals(List.of(7L, 7L), logAfterADuplicatedCas("5b-list-cas"));
-        assertEquals(List.of(7L, 7L), logAfterADuplicatedCas("5c-pages"));
-        assertEquals(List.of(7L), logAfterADuplicatedCas("5c"));
-        check("challenges/variants/5c-pages.java", "--faults duplication --seed 1")
-                .failsWith("duplicate");
-    }
-
-    @Claim(
-            page = PAGE,
-            says = "*Choose stage 5b's owners* if polls must be fresh, and many producers compete for one log")
+    @Claim(page = PAGE, says = "if polls must be fresh, and many producers compete for one log")
     void ownersServeMoreProducersOfOneLog() {
         int slots = millisForConcurrentSends("5c");
-        int owners = millisForConcurrentSends("5b");
+        int owners = millisForConcurrentSends("5c-owners");
         assertTrue(slots > owners, slots + " ms against " + owners);
     }
 
@@ -64,16 +53,5 @@ final class LogChoiceClaimsTest extends LogExperiments {
                 .toList();
         replies.forEach(PendingReply::await);
         return (int) cluster.elapsed().minus(start).toMillis();
-    }
-
-    @Claim(page = PAGE, says = "ours lack the replay to survive a crash")
-    void anOwnerThatOnlyWritesForgetsItsLog() {
-        for (String design : List.of("5c-owner-list", "5c-leader-batches")) {
-            var cluster = start(2, design);
-            send(cluster, "n0", 7);
-            cluster.restart("n0");
-            assertEquals(0, send(cluster, "n0", 9));
-            assertEquals(List.of(9L), poll(cluster, "n1", 0));
-        }
     }
 }

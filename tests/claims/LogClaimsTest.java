@@ -3,8 +3,8 @@ package claims;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import node.Node;
 import sim.Cluster;
 
@@ -12,6 +12,9 @@ import sim.Cluster;
 final class LogClaimsTest extends LogExperiments {
     private static final String SINGLE_NODE = "challenges/5a.adoc";
     private static final String PAGE = "challenges/5b.adoc";
+    private static final String SOLUTION = "challenges/5b.java";
+    private static final String RANDOM_ID = "Long.toHexString(random().nextLong())";
+    private static final Duration A_MOMENT = Duration.ofMillis(100);
 
     @Claim(page = SINGLE_NODE, says = "Without that limit, a new consumer would get the entire log in one reply")
     void aPollReturnsOnePage() throws Exception {
@@ -52,17 +55,16 @@ final class LogClaimsTest extends LogExperiments {
                 .failsWith("poll-skip");
     }
 
-    @Claim(page = PAGE, says = "5b-stop-at-gap.java --time-limit 10 --faults reordering --seed 1` reports `lost-write`")
-    void delaysBreakTheRepair() {
-        check("challenges/variants/5b-stop-at-gap.java", "--time-limit 10 --faults reordering --seed 1")
-                .failsWith("lost-write");
+    @Claim(page = PAGE, says = "--nemesis-interval 1 --seeds 5` reports those messages as `unseen`")
+    void aCrashLeavesAGap() {
+        check("challenges/variants/5b-entry-a-message.java", "--faults crash --time-limit 8 --nemesis-interval 1 --seeds 5")
+                .failsWith("unseen");
     }
 
-    @Claim(page = PAGE, says = "The send fails, no message ever gets offset 1, and every poll stops there")
-    void aTimeoutLeavesAGapExceptInTheList() {
-        assertEquals(List.of(7L), afterATimeout("5b-stop-at-gap"));
+    @Claim(page = PAGE, says = "so it stops there for ever, and the rest of the log is hidden")
+    void onlyTheCounterLeavesAGapAfterATimeout() {
         assertEquals(List.of(7L), afterATimeout("5b-entry-a-message"));
-        assertEquals(List.of(7L, 0L, 9L), afterATimeout("5b-list-cas"));
+        assertEquals(List.of(7L, 0L, 9L), afterATimeout("5b"));
     }
 
     private List<Long> afterATimeout(String design) {
@@ -76,51 +78,83 @@ final class LogClaimsTest extends LogExperiments {
         return poll(cluster, "n0", 0);
     }
 
-    @Claim(page = PAGE, says = "so it survives both delays and crashes")
-    void theListSurvivesDelaysAndCrashes() {
-        check("challenges/variants/5b-list-cas.java", "--time-limit 10 --faults reordering --seed 1")
-                .passes();
-        assertEquals(List.of(7L), afterAllCrash("5b-list-cas"));
+    @Claim(page = PAGE, says = "so the logs survive even the crash of all nodes")
+    void slotsSurviveACrash() {
+        assertEquals(List.of(7L), afterAllCrash("5b"));
     }
 
     @Claim(page = PAGE, says = "take the copy's refusal for a lost race, and append the message twice")
-    void theListAppendsTwice() {
+    void onlyTheListAppendsTwice() {
         assertEquals(List.of(7L, 7L), logAfterADuplicatedCas("5b-list-cas"));
+        assertEquals(List.of(7L), logAfterADuplicatedCas("5b"));
     }
 
-    @Claim(page = PAGE, says = "would put the message into the log twice")
-    void theRequestIdMakesAForwardIdempotent() throws Exception {
-        var withoutIds =
-                copyOf("challenges/5b.java").replacing("!forwardedOffsets.containsKey(request.requestId())", "true");
-        assertEquals(List.of(7L, 7L), afterADuplicatedForward(start(2, withoutIds)));
-        assertEquals(List.of(7L), afterADuplicatedForward(start(2, "5b")));
-    }
-
-    private static List<Long> afterADuplicatedForward(Cluster<Node> cluster) {
-        cluster.network().duplicate(ofType("forward"));
-        send(cluster, "n1", 7);
-        cluster.runFor(A_WHILE);
-        return poll(cluster, "n0", 0);
-    }
-
-    @Claim(page = PAGE, says = "A _definite_ error promises that the operation did not happen, and we cannot")
-    void aSendThatFailedCanBeInTheLog() {
+    @Claim(page = PAGE, says = "searches for the end, which takes about 20")
+    void aSendSearchesForADistantEnd() {
         var cluster = start(2, "5b");
-        cluster.network().cut("n0", "n1");
-        assertFalse(failedSend(cluster, "n1").isDefinite());
-        assertEquals(List.of(0L), poll(cluster, "n0", 0));
+        sendMany(cluster, "n0", 1000);
+        var requests = sentDuring(cluster, LogExperiments::isToStore, () -> assertEquals(1000, send(cluster, "n1", 7)));
+        assertBetween(18, 25, requests.size());
     }
 
-    @Claim(page = PAGE, says = "A crash destroys them, and a partition makes them unavailable from the other side")
-    void aLogDependsOnItsOwner() {
-        assertEquals(List.of(), afterAllCrash("5b"));
-
-        var cluster = start(2, "5b");
+    @Claim(page = PAGE, says = "Polls would stop at that gap, and miss an acknowledged message")
+    void aHintThatIsTooHighHidesAMessage() throws Exception {
+        var cluster = start(2, copyOf(SOLUTION).replacing("slot.offset() + 1, Math::max", "slot.offset() + 2, Math::max"));
         send(cluster, "n0", 7);
-        cluster.client("n1").call(new Send("k2", 8));
-        cluster.network().isolate("n0");
-        failedSend(cluster, "n1");
-        PollOk reply = cluster.client("n1").call(new Poll(Map.of(KEY, 0L, "k2", 0L)));
-        assertEquals(Map.of("k2", List.of(List.of(0L, 8L))), reply.msgs());
+        send(cluster, "n0", 8);
+        assertEquals(List.of(7L), poll(cluster, "n1", 0));
+    }
+
+    @Claim(page = PAGE, says = "n0 would mistake its own message for a rival's")
+    void aClaimIsSafeToRepeat() throws Exception {
+        var createIfAbsent = copyOf(SOLUTION).replacing("claim, claim)", "new Claim(\"\", claim.msg()), claim)");
+        assertEquals(List.of(10L, 10L), afterALostReply(start(2, createIfAbsent)));
+        assertEquals(List.of(10L), afterALostReply(start(2, "5b")));
+    }
+
+    private static List<Long> afterALostReply(Cluster<Node> cluster) {
+        var lost = cluster.network().drop(ofType("cas_ok"));
+        var reply = cluster.client("n0").send(new Send(KEY, 10));
+        cluster.runFor(A_MOMENT);
+        lost.cancel();
+        reply.await();
+        return poll(cluster, "n1", 0);
+    }
+
+    @Claim(page = PAGE, says = "n1 would mistake n0's message for its own")
+    void theIdTellsEqualMessagesApart() throws Exception {
+        var bare = start(2, copyOf(SOLUTION).replacing(RANDOM_ID, "\"\""));
+        assertEquals(List.of(0L, 0L), List.of(send(bare, "n0", 10), send(bare, "n1", 10)));
+        var cluster = start(2, "5b");
+        assertEquals(List.of(0L, 1L), List.of(send(cluster, "n0", 10), send(cluster, "n1", 10)));
+    }
+
+    @Claim(page = PAGE, says = "a counter in memory would repeat itself after a restart")
+    void theIdIsRandom() throws Exception {
+        var counting = copyOf(SOLUTION)
+                .replacing(RANDOM_ID, "id() + claims++")
+                .replacing("LogNode() {", "int claims; LogNode() {");
+        assertEquals(0, offsetAfterARestart(start(2, counting)));
+        assertEquals(1, offsetAfterARestart(start(2, "5b")));
+    }
+
+    private static long offsetAfterARestart(Cluster<Node> cluster) {
+        send(cluster, "n0", 10);
+        cluster.restart("n0");
+        return send(cluster, "n0", 10);
+    }
+
+    @Claim(page = PAGE, says = "Consumers see the message, although it was never acknowledged")
+    void aProducersRetryAppendsTwice() {
+        var cluster = start(2, "5b");
+        var lost = cluster.network().hold(ofType("cas_ok"));
+        var reply = cluster.client("n0").send(new Send(KEY, 7));
+        cluster.runFor(A_MOMENT);
+        assertFalse(reply.isDone());
+        cluster.crash("n0");
+        lost.release();
+        assertEquals(List.of(7L), poll(cluster, "n1", 0));
+        send(cluster, "n1", 7);
+        assertEquals(List.of(7L, 7L), poll(cluster, "n1", 0));
     }
 }

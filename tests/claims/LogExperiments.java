@@ -15,7 +15,7 @@ import sim.SentMessage;
 
 /** A client of stage 5, which works on one log. */
 abstract class LogExperiments extends Experiments {
-    /** In stage 5b, n0 owns this key. */
+    /** Among the owners, n0 owns this key. */
     static final String KEY = "k1";
 
     /** Long enough for several syncs, or for a retry after a timeout. */

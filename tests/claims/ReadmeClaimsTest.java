@@ -8,10 +8,11 @@ import java.util.List;
 final class ReadmeClaimsTest extends LogExperiments {
     private static final String PAGE = "README.adoc";
 
-    @Claim(page = PAGE, says = "The solutions to 2, 4 and 5c do.")
+    @Claim(page = PAGE, says = "The solutions to 2, 4, 5b and 5c do.")
     void idsTheCounterAndTheLogSurviveCrashes() {
         check("2", UNDER + "crash").passes();
         check("4", UNDER + "crash").passes();
+        check("5b", UNDER + "crash").passes();
         check("5c", UNDER + "crash").passes();
     }
 

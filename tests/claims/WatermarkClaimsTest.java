@@ -12,6 +12,7 @@ import sim.SentMessage;
 /** Stage 5c's logs with Lamport offsets. */
 final class WatermarkClaimsTest extends LogExperiments {
     private static final String PAGE = "challenges/5c-watermark.adoc";
+    private static final String CHOOSING = "challenges/5c-choosing.adoc";
     private static final String WATERMARK = "challenges/variants/5c-watermark.java";
     private static final String CRASHES = "--faults crash --rate 100 --time-limit 10 --seeds 5";
     private static final String SYNC = "retry(() -> rpc(name, sync));";
@@ -56,7 +57,7 @@ final class WatermarkClaimsTest extends LogExperiments {
         assertEquals(List.of(7L), pollAfterASend(start(1, "5c-watermark")));
     }
 
-    @Claim(page = PAGE, says = "sends succeed, but all nodes stop showing new messages")
+    @Claim(page = CHOOSING, says = "sends succeed, but all nodes stop showing new messages")
     void aPartitionStopsTheWatermarkEverywhere() {
         assertStallsUntilHealed(start(3, "5c-watermark"));
         assertStallsUntilHealed(start(3, "5c-journal"));
@@ -72,7 +73,7 @@ final class WatermarkClaimsTest extends LogExperiments {
         cluster.nodeIds().forEach(node -> assertEquals(List.of(7L, 7L, 7L), poll(cluster, node, 0)));
     }
 
-    @Claim(page = PAGE, says = "Its polls have a watermark too, so they also wait for any node that is down")
+    @Claim(page = CHOOSING, says = "Its polls have a watermark too, so they also wait for any node that is down")
     void theMajorityAcknowledgesSendsThatNoPollShowsYet() {
         var cluster = start(3, "5c-majority");
         cluster.runFor(A_WHILE);
@@ -86,9 +87,9 @@ final class WatermarkClaimsTest extends LogExperiments {
         assertEquals(List.of(7L), poll(cluster, "n1", 0));
     }
 
-    @Claim(page = PAGE, says = "a poll leaves out the keys of an owner that it cannot reach")
+    @Claim(page = CHOOSING, says = "a poll leaves out the keys of an owner that it cannot reach")
     void theOwnersLagDuringAPartition() {
-        var cluster = start(2, "5b");
+        var cluster = start(2, "5c-owners");
         send(cluster, "n1", 7);
         assertEquals(List.of(7L), poll(cluster, "n1", 0));
         cluster.network().isolate("n0");
@@ -110,12 +111,12 @@ final class WatermarkClaimsTest extends LogExperiments {
         assertFalse(output.contains("diverged"), output);
     }
 
-    @Claim(page = PAGE, says = "its hardened form>>, which loses only what a crashed node had not passed on")
+    @Claim(page = CHOOSING, says = "its hardened form], which loses only what a crashed node had not passed on")
     void theHardenedLogLosesOnlyWhatItHadNotPassedOn() {
         assertEquals(List.of(1L, 3L), afterARestart("5c-hardened"));
     }
 
-    @Claim(page = PAGE, says = "so the log survives one crash at a time")
+    @Claim(page = CHOOSING, says = "so the log survives one crash at a time")
     void aMajorityLosesNothing() {
         assertEquals(List.of(1L, 2L, 3L), afterARestart("5c-majority"));
     }
