@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>This is the solution of stage 5b. Each offset of a log is a slot in lin-kv, and a send claims the first free one.
  * To save messages, the node now caches its reads. But its consumers miss messages. Make it correct, and then make it
- * cheap.
+ * cheap: the goal is fewer than 5 server messages per operation.
  */
 final class Stage5c extends Node {
     /** The maximum number of messages per key in the reply to a poll. A client polls again for the rest. */
