@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Logs on several nodes, as in 5b: each key has one owner, and the others pass on what is not theirs."""
+"""Logs on several nodes, as in 5c-owners: each key has one owner, and the others pass on what is not theirs."""
 import functools
 import itertools
 import json

@@ -12,6 +12,7 @@ final class OvertakeACopy extends Puzzle {
 
         situation("The log has the message 10. The consumer has one poll.");
         startWithOneMessage(this);
+        hold("replicate");
         firstAttempt("docs/puzzles/nodes/5b-copies.java")
                 .code("SendOk append(", "on(Replicate.class", "List<Entry> page(")
                 .hint("You need not deliver messages in order. Let the consumer poll while n0's log has a hole.")
@@ -19,9 +20,12 @@ final class OvertakeACopy extends Puzzle {
 
         var twoProducers = new Setup(2);
         twoProducers.situation(
-                "The log has the message 10. There are two producers now, and the consumer has one poll.");
+                "The log has the message 10. There are two producers now, and the consumer has one poll."
+                + " You also decide when each compare-and-set (cas) reaches lin-kv.");
         startWithOneMessage(twoProducers);
         twoProducers.client("Producer B", "n1", send(40));
+        twoProducers.hold("cas", "replicate");
+        twoProducers.remark(turn -> turn.hasReplyWith("code=22"), "A conflict: another send has taken that offset.");
         playRepairsIn(twoProducers);
         temptingRepair("Reply only when the peer has its copy", "docs/puzzles/nodes/5b-awaits-copies.java")
                 .level("Two producers, one log")
@@ -31,18 +35,17 @@ final class OvertakeACopy extends Puzzle {
                         + " reply.")
                 .explain("`retry` holds up only its own request. Another producer's copy can still overtake, and `page`"
                         + " still reads beyond the hole.");
-        solution("Forward each send to the log's owner", "challenges/5b.java")
-                .code("private SendOk handleSend(", "private long append(", "private List<Entry> page(")
-                .change("private SendOk handleSend(")
-                .explain(
-                        "The owner stores a message in the step that assigns its offset, so its log never has a hole.");
+        solution("Claim a slot of lin-kv that holds the message", "challenges/5b.java")
+                .code("long append(", "private boolean tryClaim(", "List<Entry> page(")
+                .change("long append(", "private boolean tryClaim(")
+                .explain("One compare-and-set takes the offset and stores the message, so the log never has a hole. A"
+                        + " counter takes the offset first, and leaves a hole until the message follows.");
     }
 
     private static void startWithOneMessage(Setup setup) {
         Action subscribe = Logs.consumer(setup);
         Action produce = setup.client("Producer A", "n1", send(10), send(20), send(30));
         setup.prepare(subscribe, produce, new Action.DeliverAll());
-        setup.show("logs");
-        setup.hold("replicate", "forward");
+        setup.show("logs", "hints");
     }
 }

@@ -4,69 +4,58 @@ import static puzzles.Logs.send;
 
 import java.util.List;
 
-/** Stage 5c: a message never changes and may be cached, but the end of a log moves. */
+/** Stage 5c: a taken slot never changes and may be cached, but a free slot does not stay free. */
 final class TrustAStaleCache extends Puzzle {
     TrustAStaleCache() {
         super("5c", "Trust a stale cache", 2);
         goal("Hide an acknowledged message from every poll.", List.of("unseen"));
         narrate(TrustAStaleCache::tell);
         legend("In lin-kv, k1/0 is the slot at offset 0 of the log k1. `tryClaim` is a compare-and-set (cas) that fails"
-                + " if another send has taken the slot.");
+                + " if another send has taken the slot. `fetch` reads a slot, and is empty if the slot is free.");
 
-        situation("Both nodes have cached 0 as the next offset, and try to claim that slot. Reads and replies arrive"
-                + " at once. The run ends with a poll at n1.");
-        prepare(client("Producer", "n0", send(10)), client("Producer", "n1", send(20)));
-        useStore(this);
-        firstAttempt("docs/puzzles/nodes/5c-cached-end.java")
+        situation("Both nodes try to claim the slot at offset 0. Reads and replies arrive at once. A consumer has one"
+                + " poll at n1, before the poll there that ends the run.");
+        prepare(
+                client("Consumer", "n1", Logs.SUBSCRIBE, Logs.POLL),
+                client("Producer", "n0", send(10)),
+                client("Producer", "n1", send(20)));
+        useStore();
+        firstAttempt("docs/puzzles/nodes/5c-caches-misses.java")
+                .code("List<Entry> page(", "Optional<JsonNode> readThrough(", "boolean tryClaim(")
+                .hint("What does n1 remember from the read that ends a poll? Only its own sends invalidate that.")
+                .explain("`cache.put` also remembers that a slot is free. That stays true only until the next send,"
+                        + " and n0's send does not invalidate it.");
+
+        introduceRepairs("A node's hint is the offset of the slot that its next send tries first.");
+        temptingRepair("End each poll at the hint", "docs/puzzles/nodes/5c-cached-end.java")
+                .level("Acknowledged, but unseen")
                 .code("SendOk append(", "List<Entry> page(")
-                .hint("A conflict corrects a node's cached offset. How can n1 avoid having one?")
-                .explain("`page` stops at `cachedOffset(key)`. A send can use a stale offset as a hint, because the"
-                        + " compare-and-set checks it. Nothing checks it for a poll.");
-
-        playRepairsIn(withAConsumer());
-        introduceRepairs("`fetch` reads a slot of lin-kv, and is empty if the slot is free.");
-        temptingRepair("Push each new offset to the peer's cache", "docs/puzzles/nodes/5c-pushes-offsets.java")
-                .level("Hide a message again")
-                .code("SendOk append(", "on(NextOffset.class", "List<Entry> page(")
-                .change("SendOk append(", "on(NextOffset.class")
-                .hint("Every `next_offset` arrives in the end. Is it still true by then?")
-                .explain("`cachedOffsets.put` lets a late update replace a newer offset. Keeping the maximum would"
-                        + " still fail if a node crashed between its write and its update.");
-        solution("Read to the first free slot, and cache the messages", "docs/puzzles/nodes/5c-caches-messages.java")
+                .change("List<Entry> page(")
+                .hint("A conflict corrects a node's hint. How can n1 avoid having one?")
+                .explain("`page` stops at `hint(key)`, and so assumes that this slot is still free. A send can use a"
+                        + " stale hint, because the compare-and-set checks it. Nothing checks it for a poll.");
+        solution("Cache only the slots that are taken", "docs/puzzles/nodes/5c-caches-messages.java")
                 .code("List<Entry> page(", "Optional<JsonNode> readThrough(")
                 .change("Optional<JsonNode> readThrough(")
-                .explain("A message never changes, so its copy is never stale. Every poll asks lin-kv where the log"
-                        + " ends, and the cached offset is only a hint for the compare-and-set.");
-        temptingRepair("Read to the first free slot, and cache every read", "docs/puzzles/nodes/5c-caches-misses.java")
-                .level("Acknowledged, but unseen")
-                .code("List<Entry> page(", "Optional<JsonNode> readThrough(", "boolean tryClaim(")
-                .change("Optional<JsonNode> readThrough(", "boolean tryClaim(")
-                .hint("What does n1 remember from the read that ends a poll? Only its own sends invalidate that.")
-                .explain("`cache.put` also keeps an empty result. That caches the end of the log, and n0's send does"
-                        + " not invalidate it.");
+                .explain("A taken slot never changes, so its copy is never stale. Every poll asks lin-kv whether the"
+                        + " next slot is still free.");
+        temptingRepair("End each poll at the hint, and push hints to the peer", "docs/puzzles/nodes/5c-pushes-offsets.java")
+                .level("Hide a message again")
+                .code("SendOk append(", "on(NextOffset.class", "List<Entry> page(")
+                .change("SendOk append(", "on(NextOffset.class", "List<Entry> page(")
+                .hint("Every `next_offset` arrives in the end. Is it still true by then?")
+                .explain("`hints.put` lets a late update replace a newer hint. Keeping the maximum would still fail if"
+                        + " a node crashed between its claim and its update.");
     }
 
-    private static Setup withAConsumer() {
-        var setup = new Setup(2);
-        setup.situation("Both nodes try to claim the slot at offset 0. A consumer now has one poll at n1, before the"
-                + " poll there that ends the run.");
-        setup.prepare(
-                setup.client("Consumer", "n1", Logs.SUBSCRIBE, Logs.POLL),
-                setup.client("Producer", "n0", send(10)),
-                setup.client("Producer", "n1", send(20)));
-        useStore(setup);
-        return setup;
-    }
-
-    private static void useStore(Setup setup) {
-        setup.show("cachedOffsets", "cache");
-        setup.nodeIds().forEach(node -> setup.showWhileAbsent(node, "cachedOffsets[k1]", "0"));
-        setup.hide("assign", "id", "from", "create_if_not_exists", "text");
-        setup.hold("cas", "next_offset");
-        setup.remark(
-                turn -> turn.hasReplyWith("code=22"), "A conflict: the slot is taken, so the node tries the next.");
-        setup.remark(turn -> turn.hasReplyWith("code=20"), "The poll stops at a free slot.");
-        setup.endWithClient("n1", Logs.SUBSCRIBE, Logs.POLL);
+    private void useStore() {
+        show("hints", "cache");
+        nodeIds().forEach(node -> showWhileAbsent(node, "hints[k1]", "0"));
+        hide("assign", "id", "from", "create_if_not_exists", "text");
+        hold("cas", "next_offset");
+        remark(turn -> turn.hasReplyWith("code=22"), "A conflict: the slot is taken, so the node tries the next.");
+        remark(turn -> turn.hasReplyWith("code=20"), "The poll stops at a free slot.");
+        endWithClient("n1", Logs.SUBSCRIBE, Logs.POLL);
     }
 
     private static String tell(Outcome outcome) {
@@ -75,7 +64,7 @@ final class TrustAStaleCache extends Puzzle {
                 .filter(send -> send.reply().get("offset").asInt() == end)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the last poll has reached the end of the log"));
-        return "You hid the message %s: lin-kv has it at offset %d, but n1's cache says that the log ends before it."
+        return "You hid the message %s: lin-kv has it at offset %d, but n1 remembers that slot as free."
                 .formatted(hidden.exchange().word(2), end);
     }
 }

@@ -9,13 +9,13 @@ import sim.Cluster;
 import sim.HeldMessages;
 import sim.PendingReply;
 
-/** Stage 5b: a consumer skips a message that has an offset, but is still on its way. */
+/** Stage 5c: a consumer skips a message that has an offset but is still on its way, unless the log has an owner. */
 final class OvertakenMessage implements Scenario {
     @Override
     public Setup setup() {
         return new Setup(
                 "challenges/variants/5b-offsets-replicated.java",
-                "challenges/5b.java",
+                "challenges/variants/5c-owners.java",
                 2,
                 ofMillis(10),
                 List.of("logs"));

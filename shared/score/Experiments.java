@@ -4,7 +4,7 @@ import java.util.Map;
 
 /**
  * Further columns for a chapter's tables, from runs that show what its official run cannot. Each column has a key, by
- * which the chapter's header names it, and a value for each design's file name, such as {@code 5c-slots}.
+ * which the chapter's header names it, and a value for each design's file name, such as {@code 5c-cached}.
  */
 public record Experiments(
         int version,

@@ -24,8 +24,9 @@ public final class StarterVersions {
                     "different values. Make them converge. To judge the\n"
                             + " * node with {@code check}, add {@code --strict}."));
 
-    /** Starters that now belong to another exercise, by the name of the file that they had. */
-    private static final Map<String, String> MOVED = Map.of("5c-log.java", "5c-prefix-log.java");
+    /** For a starter's file, the files that hold what earlier releases handed out in its place. */
+    private static final Map<String, List<String>> REPLACED =
+            Map.of("5c-log.java", List.of("5c-prefix-log.java", "workspace/earlier-5c-log.template"));
 
     private StarterVersions() {}
 
@@ -37,10 +38,9 @@ public final class StarterVersions {
     /** Whether {@code text} is an untouched starter that the exercise's task and hints no longer describe. */
     static boolean isReplaced(Exercise exercise, String text) {
         Path file = exercise.starter();
-        String moved = MOVED.get(String.valueOf(file.getFileName()));
-        return moved != null
-                && ExerciseSource.hasCoursesStarter(exercise)
-                && matches(ExerciseSource.starter(exercise, file.resolveSibling(moved)), text);
+        return ExerciseSource.hasCoursesStarter(exercise)
+                && REPLACED.getOrDefault(String.valueOf(file.getFileName()), List.of()).stream()
+                        .anyMatch(earlier -> matches(ExerciseSource.starter(exercise, file.resolveSibling(earlier)), text));
     }
 
     private static boolean matches(String original, String text) {

@@ -34,7 +34,7 @@ class ScenarioTest {
             "3d",
             "3e",
             "4",
-            "5b",
+            "5c-owners",
             "5c-watermark",
             "6b",
             "6c",

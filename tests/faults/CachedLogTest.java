@@ -1,176 +1,34 @@
 package faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import bench.source.NodeSource;
+import bench.source.SourceProblem;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import kv.Kv;
 import node.Parallel;
-import node.RpcError;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import sim.HeldMessages;
-import sim.SentMessage;
+import testing.EditedSolution;
 
-/** The promises of the cached log that the stage's checker does not ask for, and races that random runs rarely hit. */
-final class CachedLogTest extends ScriptedCluster {
-    private static final Duration MOMENT = Duration.ofMillis(200);
-    private static final Duration RETRIES = Duration.ofSeconds(4);
+/** The solution of 5c keeps its promises under contention, and catches up cheaply. */
+final class CachedLogTest extends StoredLogContract {
     private static final Duration LONGEST_DELAY = Duration.ofMillis(200);
     private static final int PAGE_SIZE = 50;
+    private static final int CACHED_SLOTS = 10;
 
-    private void play(Runnable script) {
-        play("5c", 3, Duration.ofMillis(1), script);
-    }
-
-    private List<Long> messages(String node, long offset) {
-        return client.poll(node, offset).stream().map(List::getLast).toList();
-    }
-
-    private void fill(String node, int count) {
-        IntStream.range(0, count).forEach(message -> client.append(node, message));
-    }
-
-    private String anyNode() {
-        return "n" + simulator.random().nextInt(3);
-    }
-
-    @Test
-    void sendsAndPollsFollowRealTimeAcrossNodes() {
-        play(() -> {
-            var acknowledged = new ArrayList<Long>();
-            Parallel.forEach(client, List.of(100, 200, 300), first -> {
-                for (int message = first; message < first + 30; message++) {
-                    var earlier = List.copyOf(acknowledged);
-                    long offset = client.append(anyNode(), message);
-                    assertTrue(earlier.stream().allMatch(other -> other < offset), offset + " after " + earlier);
-                    acknowledged.add(offset);
-                    assertEquals(message, messages(anyNode(), offset).getFirst());
-                }
-            });
-            assertEquals(90, client.append("n0", 0));
-        });
-    }
-
-    @Test
-    void aLostReplyDoesNotAppendTwice() {
-        play(() -> {
-            HeldMessages replies = cluster.network().hold(sent -> sent.isBetweenServers() && "n0".equals(sent.dest()));
-            var offsets = new ArrayList<Long>();
-            client.go(() -> offsets.add(client.append("n0", 7)));
-            cluster.runFor(MOMENT);
-            assertEquals(1, client.append("n1", 8));
-            replies.drop();
-            cluster.runFor(RETRIES);
-            assertEquals(List.of(0L), offsets);
-            assertEquals(List.of(7L, 8L), messages("n2", 0));
-        });
-    }
-
-    @Test
-    void lateCopiesOfRequestsChangeNothing() {
-        play(() -> {
-            var delay = cluster.network().delay(sent -> Kv.LIN.equals(sent.dest()), RETRIES.multipliedBy(2));
-            client.go(() -> client.commit("n0", 0));
-            cluster.runFor(MOMENT);
-            client.go(() -> client.append("n0", 7));
-            cluster.runFor(MOMENT);
-            delay.cancel();
-            assertEquals(2, delay.matched().size());
-            client.append("n1", 8);
-            cluster.runFor(RETRIES);
-            client.commit("n1", 1);
-            cluster.runFor(RETRIES.multipliedBy(2));
-            assertEquals(List.of(8L, 7L), messages("n2", 0));
-            assertEquals(1, client.committed("n0"));
-        });
-    }
-
-    @Test
-    void anEqualMessageAfterARestartIsANewMessage() {
-        play(() -> {
-            client.commit("n0", client.append("n0", 7));
-            cluster.nodeIds().forEach(cluster::crash);
-            cluster.nodeIds().forEach(cluster::restart);
-            cluster.runFor(MOMENT);
-            assertEquals(1, client.append("n0", 7));
-            assertEquals(List.of(7L, 7L), messages("n1", 0));
-            assertEquals(0, client.committed("n2"));
-        });
-    }
-
-    @Test
-    void aStaleHintNeitherLowersNorHidesACommit() {
-        play(() -> {
-            client.commit("n0", 1);
-            client.commit("n1", 5);
-            client.commit("n0", 3);
-            assertEquals(5, client.committed("n2"));
-            client.commit("n1", 6);
-            assertEquals(6, client.committed("n2"));
-        });
-    }
-
-    @Test
-    void aPollBeyondTheEndLeavesNoHole() {
-        play(() -> {
-            assertEquals(List.of(), messages("n0", 5));
-            assertEquals(List.of(), messages("n0", Long.MAX_VALUE));
-            assertEquals(0, client.append("n0", 7));
-            assertEquals(List.of(7L), messages("n1", -1));
-        });
-    }
-
-    @Test
-    void aDuplicatedClaimAppendsOnce() {
-        play(() -> {
-            cluster.network().duplicate(SentMessage::isBetweenServers);
-            fill("n0", 2);
-            fill("n1", 2);
-            assertEquals(List.of(0L, 1L, 0L, 1L), messages("n2", 0));
-        });
-    }
-
-    /** The old incarnation's claims are for slots 0 and 1. The new one takes slot 0 first. */
-    @Test
-    void aClaimThatArrivesAfterARestartNeverMovesAnAcknowledgedMessage() {
-        play(() -> {
-            var delay = cluster.network().delay(sent -> Kv.LIN.equals(sent.dest()), RETRIES);
-            for (int message : List.of(5, 6)) {
-                client.go(() -> assertThrows(RpcError.class, () -> client.append("n0", message)));
-                cluster.runFor(MOMENT);
-            }
-            assertEquals(2, delay.matched().size());
-            delay.cancel();
-            cluster.restart("n0");
-            assertEquals(0, client.append("n0", 7));
-            assertEquals(List.of(7L), messages("n1", 0));
-
-            cluster.runFor(RETRIES);
-
-            assertEquals(2, client.append("n0", 8));
-            cluster.nodeIds().forEach(node -> assertEquals(List.of(7L, 6L, 8L), messages(node, 0)));
-        });
-    }
-
-    @Test
-    void aNodeServesWhileOnePeerIsDownAndTheOtherIsCutOff() {
-        play(() -> {
-            cluster.network().isolate("n0");
-            client.commit("n1", client.append("n1", 7));
-            cluster.crash("n1");
-            assertEquals(0, client.committed("n0"));
-            assertEquals(1, client.append("n2", 8));
-            assertEquals(List.of(7L, 8L), messages("n0", 0));
-            assertEquals(2, client.append("n0", 9));
-        });
+    CachedLogTest() {
+        super("5c");
     }
 
     @ParameterizedTest(name = "{0} and {1} clients, cut off: {2}")
@@ -205,6 +63,26 @@ final class CachedLogTest extends ScriptedCluster {
             }
             Duration wait = cluster.elapsed().minus(start);
             assertTrue(wait.toMillis() < 500, wait::toString);
+        });
+    }
+
+    /** One round puts a message for each of many logs into slot 0, and later rounds evict that slot. */
+    @Test
+    void aPollOfManyLogsReadsAnEvictedSlotOnce(@TempDir Path folder) throws IOException, SourceProblem {
+        Path smallCache = EditedSolution.ofFile("challenges/5c.java")
+                .replacingAll("MAX_CACHED_SLOTS = \\w+", "MAX_CACHED_SLOTS = " + CACHED_SLOTS)
+                .writeTo(folder);
+        cluster = simulator.cluster(1, NodeSource.read(smallCache).load());
+        client = StageClient.connect(cluster, "5c");
+        List<String> logs = IntStream.range(0, 100).mapToObj(number -> "log " + number).toList();
+        cluster.execute(() -> {
+            Parallel.forEach(client, logs, log -> client.append("n0", log, 7));
+            fill("n0", CACHED_SLOTS);
+            long before = serverMessages();
+
+            assertEquals(Set.copyOf(logs), client.pollFromStart("n0", logs).keySet());
+
+            assertEquals(2 * 2, serverMessages() - before, "one read of the free slot, and one of slot 0");
         });
     }
 }

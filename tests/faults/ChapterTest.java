@@ -50,8 +50,9 @@ class ChapterTest {
         return Runs.simulate(nodes, strict ? trial.strict() : trial, seed);
     }
 
+    /** The tasks of 5b and 5c excuse a crash, but their solutions need no excuse. */
     private static String chapter(String stage) {
-        var faults = stageOf(stage).faultsToSurvive();
+        var faults = List.of("5b", "5c").contains(stage) ? Fault.STANDARD : stageOf(stage).faultsToSurvive();
         return faults.stream().map(Fault::word).collect(Collectors.joining(","));
     }
 

@@ -24,6 +24,8 @@ final class IdleTest extends ScriptedCluster {
                 "4-hardened",
                 "4-in-memory",
                 "5b",
+                "5c",
+                "5c-owners",
                 "5c-hardened",
                 "5c-majority",
                 "6b-hardened",

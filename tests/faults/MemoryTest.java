@@ -24,7 +24,7 @@ final class MemoryTest extends ScriptedCluster {
     private static final int CACHED_MESSAGES = 10_000;
 
     @ParameterizedTest
-    @ValueSource(strings = {"5b", "5c-hardened", "5c-majority"})
+    @ValueSource(strings = {"5c-owners", "5c-hardened", "5c-majority"})
     void toReadAndCommitEachMessageLeavesNothingBehind(String answer) {
         play(answer, 3, () -> {
             var offsets = new ArrayList<Long>();
@@ -38,6 +38,16 @@ final class MemoryTest extends ScriptedCluster {
                 client.commit("n1", offset);
             }
             assertEquals(unread, entriesAtRest());
+        });
+    }
+
+    @Test
+    void theLogInSlotsKeepsAHintAndNoMessage() {
+        play("5b", 1, () -> {
+            for (int message = 0; message < MESSAGES; message++) {
+                assertEquals(1, client.poll("n0", client.append("n0", message)).size());
+            }
+            assertEquals(1, entriesAtRest());
         });
     }
 

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import sim.SentMessage;
-import tools.jackson.databind.JsonNode;
 
 /** A node that begins anew, with nothing in its memory, among others that go on. */
 final class RestartTest extends ScriptedCluster {
@@ -160,21 +159,6 @@ final class RestartTest extends ScriptedCluster {
             cluster.network().isolate("n1");
             assertThrows(RpcError.class, () -> client.commit("n1", second));
             assertEquals(first, client.committed("n1"));
-        });
-    }
-
-    @Test
-    void ofLogsLeavesInTheStoreWhatAnEarlierLifeWrote() {
-        play("5c-leader-batches", 3, LATENCY, () -> {
-            var store = new Kv<>(client, Kv.LIN, JsonNode.class);
-            for (int life = 0; life < 2; life++) {
-                client.append("n0", life);
-                cluster.restart("n2"); // the leader
-            }
-            for (int life = 0; life < 2; life++) {
-                var batch = store.read("batch 0 of life " + life + " of n2").orElseThrow();
-                assertEquals(life, batch.get(0).get("msg").intValue());
-            }
         });
     }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import node.Node;
 import node.Request;
@@ -98,6 +99,13 @@ final class StageClient extends Node {
     /** Returns pairs of an offset and a message. */
     List<List<Long>> poll(String node, long offset) {
         return rpc(node, new Poll(Map.of(LOG, offset)), TIMEOUT).msgs().getOrDefault(LOG, List.of());
+    }
+
+    /** Returns the first page of each of these logs that has a message. */
+    Map<String, List<List<Long>>> pollFromStart(String node, List<String> logs) {
+        var offsets = new TreeMap<String, Long>();
+        logs.forEach(log -> offsets.put(log, 0L));
+        return rpc(node, new Poll(offsets), TIMEOUT).msgs();
     }
 
     void commit(String node, long offset) {

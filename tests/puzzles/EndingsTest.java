@@ -61,7 +61,7 @@ class EndingsTest {
     void hidingAMessageThatWasPolledWins() throws IOException {
         Exploration.Vertex end = after(
                 "TrustAStaleCache",
-                1,
+                3,
                 "n0 → lin-kv",
                 "n1 → lin-kv",
                 "n1 → lin-kv",

@@ -86,6 +86,8 @@ class LevelsTest {
         SkipAMessage, 5c-watermark.java
         SplitTheReplicas, 6b.java
         SplitTheReplicas, 6b-no-tie-break.java
+        TrustAStaleCache, 5c-caches-messages.java
+        TrustAStaleCache, 5c-pushes-offsets.java
         VoteTwice, 8c-replies-first.java
         VoteTwice, 8c.java
         """)

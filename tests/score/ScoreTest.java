@@ -33,7 +33,6 @@ final class ScoreTest {
     @ParameterizedTest
     @CsvSource({
         "5c-watermark, 5c-unstable, _wrong_ (int-poll-skip)",
-        "5c, 5c-trusted-counter, _wrong_ (diverged)",
         "6a, 6a-saves-first, _passes; not serializable_",
         "9a, 9a-one-group, _wrong_ (not sharded)"
     })

@@ -30,7 +30,8 @@ final class TargetsTest {
         3e-hardened    |                          | 0.5     | 1000   | 2000 |
         4-hardened     |                          | 1.3     |        |      |
         4-in-memory    |                          | 0.3     |        |      |
-        5c             |                          | 2.0     |        |      | 0
+        5b             |                          | 12.2    |        |      | 0
+        5c             |                          | 1.75    |        |      | 0
         5c-hardened    |                          | 0.06    |        |      | 300
         5c-hardened    | --node-count 9           | 0.27    |        |      | 300
         5c-journal     |                          | 1.2     |        |      | 300
@@ -87,11 +88,12 @@ final class TargetsTest {
         "4-hardened, ALL_CRASH",
         "4-in-memory, NONE",
         "4-late-flush, NONE",
-        "5b, NONE",
+        "5b, ALL_CRASH",
         "5b-list-cas, ALL_CRASH",
         "5c, ALL_CRASH",
         "5c-hardened, NONE",
-        "5c-owner-list, NONE",
+        "5c-owner-list, ALL_CRASH",
+        "5c-owners, NONE",
         "5c-majority, ONE_CRASH",
         "6c-hardened, NONE",
         "6c-lin-kv-root, ALL_CRASH"

@@ -7,12 +7,12 @@
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes its cached offset for the end of the log. Only this node's own sends correct that offset. */
+/** Takes its hint for the end of the log. Only this node's own sends correct that hint. */
 class CachedEndNode extends StoredLogNode {
     @Override
     List<Entry> page(String key, long from) {
         var page = new ArrayList<Entry>();
-        for (long offset = from; offset < cachedOffset(key); offset++) {
+        for (long offset = from; offset < hint(key); offset++) {
             page.add(new Entry(offset, fetch(key + "/" + offset).orElseThrow()));
         }
         return page;

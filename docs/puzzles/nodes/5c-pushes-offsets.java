@@ -6,7 +6,7 @@
 
 import node.Request;
 
-/** Updates its peers' cached offsets after each send. A late update moves an offset back. */
+/** Updates its peers' hints after each send. A late update moves a hint back. */
 final class OffsetPushingNode extends CachedEndNode {
     record NextOffset(String key, long offset) implements Request<NextOffsetOk> {}
 
@@ -14,7 +14,7 @@ final class OffsetPushingNode extends CachedEndNode {
 
     OffsetPushingNode() {
         on(NextOffset.class, update -> {
-            cachedOffsets.put(update.key(), update.offset());
+            hints.put(update.key(), update.offset());
             return new NextOffsetOk();
         });
     }

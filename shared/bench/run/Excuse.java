@@ -12,10 +12,8 @@ public enum Excuse {
     SINGLE_NODE("There is one node, and it keeps acknowledged writes only in memory.", Fault.CRASH),
     ASYNCHRONOUS_REPLICATION(
             "A node acknowledges a write before replicating it, so a crash can lose the only copy.", Fault.CRASH),
-    COLD_CACHE(
-            "The task does not check that the count is in `seq-kv`, so a node may keep it only in memory.",
-            Fault.CRASH),
-    SINGLE_OWNER("The only copy of a key's messages is in the memory of its owner.", Fault.CRASH),
+    OPTIONAL_STORE(
+            "The task does not check that the data is in a store, so a node may keep it only in memory.", Fault.CRASH),
     NO_DISK("A node keeps its vote and its log only in memory, until stage 8c.", Fault.CRASH);
 
     private final String reason;

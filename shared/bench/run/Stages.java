@@ -101,7 +101,7 @@ final class Stages {
                 new StageBuilder("4", "Grow-only counter")
                         .run("-w g-counter --node-count 3 --time-limit 20 --rate 100" + PARTITIONS)
                         .task(CounterTasks.COUNTER_CONDITIONS, CounterTasks.COUNTER)
-                        .excusedBy(Excuse.COLD_CACHE)
+                        .excusedBy(Excuse.OPTIONAL_STORE)
                         .tuned(20, RunBudget.COUNTER, Race.COUNTER, "--time-limit 80")
                         .build(),
                 new StageBuilder("5a", "Log: one node")
@@ -113,13 +113,13 @@ final class Stages {
                 new StageBuilder("5b", "Log: many nodes")
                         .run("-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
                         .task(LogTasks.TWO_NODES_CONDITIONS, LogTasks.LOG)
-                        .excusedBy(Excuse.SINGLE_OWNER)
+                        .excusedBy(Excuse.OPTIONAL_STORE)
                         .tuned(3, RunBudget.LOG, Race.LOG, LONG_LOG)
                         .build(),
                 new StageBuilder("5c", "Log: few messages")
                         .run("-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000")
                         .task(LogTasks.TWO_NODES_CONDITIONS, LogTasks.LOG)
-                        .excusedBy(Excuse.ASYNCHRONOUS_REPLICATION)
+                        .excusedBy(Excuse.OPTIONAL_STORE)
                         .tuned(3, RunBudget.LOG, Race.LOG, LONG_LOG)
                         .build(),
                 new StageBuilder("6a", "Transactions: one node")

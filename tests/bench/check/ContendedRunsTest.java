@@ -28,7 +28,7 @@ import testing.Matrix;
 @Tag("long")
 class ContendedRunsTest {
     private static final String CACHED_LOG = "challenges/5c.java";
-    private static final String SLOTS = "challenges/variants/5c-slots.java";
+    private static final String SLOTS = "challenges/5b.java";
     private static final String COMMIT_LOOP = "(?s)long current = readCommitted.*?}";
 
     @TempDir
@@ -59,7 +59,7 @@ class ContendedRunsTest {
                 .replacing("void prefetch(", "Map<String, List<Entry>> ahead = new HashMap<>(); void prefetch(")
                 .replacing("go(() -> page(key, from));", "go(() -> ahead.put(from + key, page(key, from)));")
                 .replacing("= page(key, from);", "= ahead.getOrDefault(from + key, page(key, from));");
-        EditedSolution newestPage = EditedSolution.ofFile("challenges/5b.java")
+        EditedSolution newestPage = EditedSolution.ofFile("challenges/variants/5c-owners.java")
                 .replacing("clamp(offset, 0,", "clamp(offset, Math.max(0, log.size() - PAGE_SIZE),");
         EditedSolution unorderedWrites = EditedSolution.ofFile("challenges/4.java")
                 .replacing("ownSlotLock.run(() -> addToOwnSlot(request.delta()));", """

@@ -13,34 +13,16 @@ import workshop.Workspace;
 
 /** An explanation follows a value through given code, and quotes only the learner's lines. */
 class GivenCodeTest {
-    private static final String READS_ON_FROM_THE_SAME_PLACE = """
-        var entries = new ArrayList<Entry>();
-        int place = (int) (offset % PAGE);
-        for (long number = offset / PAGE; ; number++) {
-            var page = page(key, number);
-            for (int i = place; i < page.size(); i++) entries.add(new Entry(number * PAGE + i, page.get(i)));
-            if (page.size() < PAGE) return entries;
-        }
-        """;
-
     @Test
     @FullRun
     void quotesTheFaultyLineOfACopiedDesign(@TempDir Path temp) throws IOException {
         Workspace workspace = Setup.run(Path.of(""), temp.resolve("workspace")).workspace();
-        Path file = Design.named("5c-pages", workspace.catalog(), Path.of(""))
+        Path file = Design.named("5b-list-cas", workspace.catalog(), Path.of(""))
                 .orElseThrow()
                 .keepIn(workspace)
                 .file();
-        Files.writeString(
-                file,
-                Files.readString(file)
-                        .replaceFirst(
-                                "(?s)long number = offset / PAGE;.*?return entries;", READS_ON_FROM_THE_SAME_PLACE));
+        Files.writeString(file, Files.readString(file).replace("offset++", "offset += 2"));
 
-        Check.line(
-                        "check --strict --faults contention --rate 50 --time-limit 10 --max-writes-per-key 220 --seed"
-                                + " 209",
-                        file)
-                .failsWith("int-poll-skip", "int i = place");
+        Check.line("check --strict --rate 200 --time-limit 1 --seed 1", file).failsWith("poll-skip", "offset += 2");
     }
 }

@@ -154,8 +154,8 @@ class RestraintTest {
     }
 
     @Test
-    void aReplyThatCouldNotCarryTheValueIsNotBlamed() throws IOException {
-        EditedSolution.of("5b")
+    void aReplyThatCouldNotCarryTheValueIsNotBlamed() throws IOException, SourceProblem {
+        EditedSolution.ofFile("challenges/variants/5c-owners.java")
                 .replacing("pages.putAll(rpc(owner, poll, OWNER_TIMEOUT).msgs());", "")
                 .check(workspace, "--strict --time-limit 0.1 --seed 1".split(" "))
                 .failsWith("Seen: ")

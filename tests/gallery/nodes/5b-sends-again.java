@@ -7,7 +7,7 @@
 // run: 5b --time-limit 5 --rate 200 --faults loss
 // caught for: duplicate
 // seeds: 10
-// look-alike: challenges/5b.java
+// look-alike: challenges/variants/5c-owners.java
 
 import java.util.Map;
 import node.Request;

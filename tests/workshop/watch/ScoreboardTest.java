@@ -52,11 +52,9 @@ class ScoreboardTest {
     @Test
     void aCheapDesignStandsBesideWhatItGivesUp() {
         assertContains(
-                notesOnReference("5b"),
+                notesOnReference("5c-prefix"),
                 "The reference can lose acknowledged data when a node crashes.",
-                "The task allows that. 5b-list-cas avoids it");
-        assertContains(
-                notesOnReference("5c-prefix"), "The reference can lose acknowledged data", "5c-journal avoids it");
+                "The task allows that. 5c-journal avoids it");
         assertContains(notesOnReference("4"), "The record for messages is", "can lose acknowledged data");
     }
 
