@@ -21,7 +21,7 @@ class HarderAssignmentTest {
     private static final Catalog HARDER =
             Catalog.read(Path.of("")).withAssignment(Path.of("challenges/exercises/harder.toml"));
     private static final Map<String, String> DESIGNS =
-            Map.of("5c-durable", "5c-pages", "4-durable", "4-hardened", "3e-frugal", "3e-hardened");
+            Map.of("5c-durable", "5c", "4-durable", "4-hardened", "3e-frugal", "3e-hardened");
 
     @Test
     void theLastHintNamesTheDesignThatIsTestedHere() {
@@ -31,7 +31,9 @@ class HarderAssignmentTest {
 
     @ParameterizedTest
     @CsvSource({
-        "5c-durable, 5b, false",
+        "5c-durable, variants/5c-cached, true",
+        "5c-durable, variants/5c-announced, true",
+        "5c-durable, variants/5c-owners, false",
         "5c-durable, variants/5c-watermark, false",
         "4-durable, 4, true",
         "3e-frugal, 3e, true"
@@ -47,7 +49,9 @@ class HarderAssignmentTest {
     @ValueSource(strings = {"5c-durable", "4-durable", "3e-frugal"})
     @FullRun
     void aDesignPasses(String id) {
-        Judgement judgement = judge(id, "variants/" + DESIGNS.get(id));
+        String design = DESIGNS.get(id);
+
+        Judgement judgement = judge(id, design.contains("-") ? "variants/" + design : design);
 
         assertInstanceOf(Judgement.Passed.class, judgement, judgement::summary);
     }
