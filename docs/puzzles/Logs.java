@@ -15,7 +15,7 @@ final class Logs {
 
     /** Adds a consumer at n0, and returns the action in which it subscribes. After that it has one poll. */
     static Action consumer(Setup setup) {
-        setup.hide("assign", "key", "commits", "id", "create_if_not_exists", "text");
+        setup.hide("assign", "key", "commits", "id");
         return setup.client("Consumer", "n0", SUBSCRIBE, POLL);
     }
 

@@ -12,7 +12,6 @@ final class OvertakeACopy extends Puzzle {
 
         situation("The log has the message 10. The consumer has one poll.");
         startWithOneMessage(this);
-        hold("replicate");
         firstAttempt("docs/puzzles/nodes/5b-copies.java")
                 .code("SendOk append(", "on(Replicate.class", "List<Entry> page(")
                 .hint("You need not deliver messages in order. Let the consumer poll while n0's log has a hole.")
@@ -20,12 +19,9 @@ final class OvertakeACopy extends Puzzle {
 
         var twoProducers = new Setup(2);
         twoProducers.situation(
-                "The log has the message 10. There are two producers now, and the consumer has one poll."
-                + " You also decide when each compare-and-set (cas) reaches lin-kv.");
+                "The log has the message 10. There are two producers now, and the consumer has one poll.");
         startWithOneMessage(twoProducers);
         twoProducers.client("Producer B", "n1", send(40));
-        twoProducers.hold("cas", "replicate");
-        twoProducers.remark(turn -> turn.hasReplyWith("code=22"), "A conflict: another send has taken that offset.");
         playRepairsIn(twoProducers);
         temptingRepair("Reply only when the peer has its copy", "docs/puzzles/nodes/5b-awaits-copies.java")
                 .level("Two producers, one log")
@@ -38,8 +34,8 @@ final class OvertakeACopy extends Puzzle {
         solution("Claim a slot of lin-kv that holds the message", "challenges/5b.java")
                 .code("long append(", "private boolean tryClaim(", "List<Entry> page(")
                 .change("long append(", "private boolean tryClaim(")
-                .explain("One compare-and-set takes the offset and stores the message, so the log never has a hole. A"
-                        + " counter takes the offset first, and leaves a hole until the message follows.");
+                .explain("A counter hands out an offset first, and leaves a hole until the message follows. A claim"
+                        + " takes the offset and stores the message in one step, so there is no copy to overtake.");
     }
 
     private static void startWithOneMessage(Setup setup) {
@@ -47,5 +43,6 @@ final class OvertakeACopy extends Puzzle {
         Action produce = setup.client("Producer A", "n1", send(10), send(20), send(30));
         setup.prepare(subscribe, produce, new Action.DeliverAll());
         setup.show("logs", "hints");
+        setup.hold("replicate");
     }
 }

@@ -15,6 +15,8 @@ import java.util.function.LongSupplier;
 import node.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import sim.SentMessage;
@@ -25,6 +27,7 @@ import testing.Runs;
 
 /** The server messages per operation of 5c grow at most with the number of nodes, and not with the length of a run. */
 @Tag("long")
+@Execution(ExecutionMode.CONCURRENT)
 final class CachedLogCostTest {
     private static final Nodes SOLUTION = Runs.solution("5c");
     private static final int MAX_MESSAGES_PER_NODE = 4;

@@ -1,6 +1,7 @@
 package faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bench.source.NodeSource;
@@ -14,7 +15,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import kv.Kv;
 import node.Parallel;
+import node.RpcError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +32,28 @@ final class CachedLogTest extends StoredLogContract {
 
     CachedLogTest() {
         super("5c");
+    }
+
+    /** The old incarnation's claims are for slots 0 and 1. The new one takes slot 0 first. */
+    @Test
+    void aClaimThatArrivesAfterARestartNeverMovesAnAcknowledgedMessage() {
+        play(() -> {
+            var delay = cluster.network().delay(sent -> Kv.LIN.equals(sent.dest()), RETRIES);
+            for (int message : List.of(5, 6)) {
+                client.go(() -> assertThrows(RpcError.class, () -> client.append("n0", message)));
+                cluster.runFor(MOMENT);
+            }
+            assertEquals(2, delay.matched().size());
+            delay.cancel();
+            cluster.restart("n0");
+            assertEquals(0, client.append("n0", 7));
+            assertEquals(List.of(7L), messages("n1", 0));
+
+            cluster.runFor(RETRIES);
+
+            assertEquals(2, client.append("n0", 8));
+            cluster.nodeIds().forEach(node -> assertEquals(List.of(7L, 6L, 8L), messages(node, 0)));
+        });
     }
 
     @ParameterizedTest(name = "{0} and {1} clients, cut off: {2}")

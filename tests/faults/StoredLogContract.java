@@ -1,7 +1,6 @@
 package faults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
@@ -10,15 +9,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import kv.Kv;
 import node.Parallel;
-import node.RpcError;
 import org.junit.jupiter.api.Test;
 import sim.HeldMessages;
 import sim.SentMessage;
 
 /** The promises of a log in lin-kv that the stage's checker does not ask for, and races that random runs rarely hit. */
 abstract class StoredLogContract extends ScriptedCluster {
-    private static final Duration MOMENT = Duration.ofMillis(200);
-    private static final Duration RETRIES = Duration.ofSeconds(4);
+    static final Duration MOMENT = Duration.ofMillis(200);
+    static final Duration RETRIES = Duration.ofSeconds(4);
 
     private final String solution;
 
@@ -135,28 +133,6 @@ abstract class StoredLogContract extends ScriptedCluster {
             fill("n0", 2);
             fill("n1", 2);
             assertEquals(List.of(0L, 1L, 0L, 1L), messages("n2", 0));
-        });
-    }
-
-    /** The old incarnation's claims are for slots 0 and 1. The new one takes slot 0 first. */
-    @Test
-    void aClaimThatArrivesAfterARestartNeverMovesAnAcknowledgedMessage() {
-        play(() -> {
-            var delay = cluster.network().delay(sent -> Kv.LIN.equals(sent.dest()), RETRIES);
-            for (int message : List.of(5, 6)) {
-                client.go(() -> assertThrows(RpcError.class, () -> client.append("n0", message)));
-                cluster.runFor(MOMENT);
-            }
-            assertEquals(2, delay.matched().size());
-            delay.cancel();
-            cluster.restart("n0");
-            assertEquals(0, client.append("n0", 7));
-            assertEquals(List.of(7L), messages("n1", 0));
-
-            cluster.runFor(RETRIES);
-
-            assertEquals(2, client.append("n0", 8));
-            cluster.nodeIds().forEach(node -> assertEquals(List.of(7L, 6L, 8L), messages(node, 0)));
         });
     }
 
