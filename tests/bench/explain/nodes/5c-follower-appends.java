@@ -14,14 +14,10 @@ final class LogNode extends MemoryLogNode {
     private final Mutex oneSendAtATime = new Mutex(this);
 
     LogNode() {
-        on(Send.class, request -> id().equals(leader()) ? lead(request) : rpc(leader(), request));
+        on(Send.class, request -> isLeader() ? lead(request) : rpc(leader(), request));
         on(Append.class, copy -> append(copy.key(), copy.msg()));
         on(Poll.class, request -> poll(request.offsets()));
         ignoreCommits();
-    }
-
-    private String leader() {
-        return nodes().getFirst();
     }
 
     private SendOk lead(Send request) {
