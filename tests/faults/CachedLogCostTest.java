@@ -58,7 +58,6 @@ final class CachedLogCostTest {
         Outcome.Stats stats = passingRun(options, Recorder.NONE).stats();
 
         double perNode = (double) stats.serverMessages() / stats.invocations() / network.nodes();
-        System.out.println("FIG " + network + " " + perNode);
         assertTrue(perNode < MAX_MESSAGES_PER_NODE, perNode + " messages per operation and node");
     }
 
@@ -69,7 +68,6 @@ final class CachedLogCostTest {
         double usual = costBeforeFinalPolls(OFFICIAL_LENGTH);
         double tenTimesAsLong = costBeforeFinalPolls(OFFICIAL_LENGTH.multipliedBy(10));
 
-        System.out.println("FIG " + usual + " " + tenTimesAsLong);
         assertEquals(usual, tenTimesAsLong, usual / 10);
     }
 
