@@ -46,7 +46,7 @@ class LogNode extends Node {
 
     private static final int MAX_RUNNING_ROUNDS = 2;
     private static final int MAX_BLIND_SKIP = 7;
-    private static final int MAX_SKIP = 31;
+    private static final int MAX_SKIP = 15;
     private static final int READ_BATCH_SIZE = 5;
     private static final int MAX_READ_AHEAD = 500;
     private static final int MAX_CACHED_SLOTS = 10_000;

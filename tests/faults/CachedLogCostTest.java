@@ -31,6 +31,7 @@ import testing.Runs;
 final class CachedLogCostTest {
     private static final Nodes SOLUTION = Runs.solution("5c");
     private static final int MAX_MESSAGES_PER_NODE = 4;
+    private static final int SEEDS = 3;
     private static final Duration OFFICIAL_LENGTH = Duration.ofSeconds(20);
 
     record Network(int nodes, int latencyMillis) {
@@ -50,15 +51,18 @@ final class CachedLogCostTest {
         return Matrix.named(networks, "15 nodes at 20 ms");
     }
 
+    /** A short run is the worst case, because all nodes begin by claiming the same slot. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("networks")
     void anOperationTakesFewMessagesPerNode(Network network) {
         String options = "--time-limit 1 --node-count " + network.nodes() + " --latency " + network.latencyMillis();
 
-        Outcome.Stats stats = passingRun(options, Recorder.NONE).stats();
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            Outcome.Stats stats = passingRun(options, seed, Recorder.NONE).stats();
 
-        double perNode = (double) stats.serverMessages() / stats.invocations() / network.nodes();
-        assertTrue(perNode < MAX_MESSAGES_PER_NODE, perNode + " messages per operation and node");
+            double perNode = (double) stats.serverMessages() / stats.invocations() / network.nodes();
+            assertTrue(perNode < MAX_MESSAGES_PER_NODE, "seed " + seed + ": " + perNode + " messages per node");
+        }
     }
 
     /** The final polls read every log from its start, so their cost does grow once the cache is full. */
@@ -73,14 +77,14 @@ final class CachedLogCostTest {
 
     private static double costBeforeFinalPolls(Duration length) {
         var meter = new CostMeter(length);
-        passingRun("--time-limit " + length.toSeconds(), meter);
+        passingRun("--time-limit " + length.toSeconds(), 1, meter);
         assertTrue(meter.serverMessages > 0 && meter.operations > 0, "the meter has counted nothing");
         return (double) meter.serverMessages / meter.operations;
     }
 
-    private static Outcome passingRun(String options, Recorder recorder) {
+    private static Outcome passingRun(String options, long seed, Recorder recorder) {
         Trial trial = Stage.find("5c").orElseThrow().runs().getFirst().with(List.of(options.split(" ")));
-        Outcome outcome = Runs.simulate(SOLUTION, trial, 1, recorder);
+        Outcome outcome = Runs.simulate(SOLUTION, trial, seed, recorder);
         assertEquals(Verdict.PASS, outcome.verdict(), outcome.opinion()::toString);
         return outcome;
     }
