@@ -39,7 +39,9 @@ final class TrustAStaleCache extends Puzzle {
                 .change("Optional<JsonNode> readThrough(")
                 .explain("A taken slot never changes, so its copy is never stale. Every poll asks lin-kv whether the"
                         + " next slot is still free.");
-        temptingRepair("End each poll at the hint, and push hints to the peer", "docs/puzzles/nodes/5c-pushes-offsets.java")
+        temptingRepair(
+                        "End each poll at the hint, and push hints to the peer",
+                        "docs/puzzles/nodes/5c-pushes-offsets.java")
                 .level("Hide a message again")
                 .code("SendOk append(", "on(NextOffset.class", "List<Entry> page(")
                 .change("SendOk append(", "on(NextOffset.class", "List<Entry> page(")

@@ -40,7 +40,8 @@ public final class StarterVersions {
         Path file = exercise.starter();
         return ExerciseSource.hasCoursesStarter(exercise)
                 && REPLACED.getOrDefault(String.valueOf(file.getFileName()), List.of()).stream()
-                        .anyMatch(earlier -> matches(ExerciseSource.starter(exercise, file.resolveSibling(earlier)), text));
+                        .anyMatch(earlier ->
+                                matches(ExerciseSource.starter(exercise, file.resolveSibling(earlier)), text));
     }
 
     private static boolean matches(String original, String text) {

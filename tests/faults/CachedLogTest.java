@@ -99,7 +99,8 @@ final class CachedLogTest extends StoredLogContract {
                 .writeTo(folder);
         cluster = simulator.cluster(1, NodeSource.read(smallCache).load());
         client = StageClient.connect(cluster, "5c");
-        List<String> logs = IntStream.range(0, 100).mapToObj(number -> "log " + number).toList();
+        List<String> logs =
+                IntStream.range(0, 100).mapToObj(number -> "log " + number).toList();
         cluster.execute(() -> {
             Parallel.forEach(client, logs, log -> client.append("n0", log, 7));
             fill("n0", CACHED_SLOTS);

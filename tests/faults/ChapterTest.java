@@ -50,9 +50,8 @@ class ChapterTest {
         return Runs.simulate(nodes, strict ? trial.strict() : trial, seed);
     }
 
-    /** The tasks of 5b and 5c excuse a crash, but their solutions need no excuse. */
     private static String chapter(String stage) {
-        var faults = List.of("5b", "5c").contains(stage) ? Fault.STANDARD : stageOf(stage).faultsToSurvive();
+        var faults = stageOf(stage).faultsToSurvive();
         return faults.stream().map(Fault::word).collect(Collectors.joining(","));
     }
 
@@ -66,6 +65,15 @@ class ChapterTest {
                     outcome.verdict(),
                     outcome.anomalies() + " " + outcome.opinion().vacuous());
         }
+    }
+
+    /** The tasks of these stages excuse a crash, but their solutions need no excuse. */
+    @ParameterizedTest
+    @ValueSource(strings = {"5b", "5c"})
+    void aLogInTheStoreSurvivesCrashesToo(String stage) {
+        String faults = chapter(stage) + ",crash";
+        var outcome = run(stage, faults, 1, "--rate", "200", "--nemesis-interval", "1");
+        assertEquals(Verdict.PASS, outcome.verdict(), outcome.opinion()::toString);
     }
 
     /** A client is answered when its value is on its way to a second node. Not strict: who begins anew knows nothing at first. */

@@ -78,8 +78,7 @@ final class BarTableTest {
 
     @Test
     void pollsThatNeverCatchUpHaveNoLag() throws SourceProblem {
-        Samples stuck =
-                measure("5c", "challenges/exercises/5c-log.java", "--time-limit", "2", "--rate", "100");
+        Samples stuck = measure("5c", "challenges/exercises/5c-log.java", "--time-limit", "2", "--rate", "100");
         Bar bar = Bar.of(Figure.LAG, stuck, samples(Figure.LAG, "1"));
 
         assertEquals("never", bar.text());

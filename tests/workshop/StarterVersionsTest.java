@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StarterVersionsTest {
     @ParameterizedTest
     @CsvSource({"4, Stage4", "5c, Stage5c", "5c, Stage5cCounters", "6c, Stage6c"})
-    void anEarlierReleasesStarterIsUntouchedUntilTheLearnerChangesEvenAComment(String id, String file, @TempDir Path folder)
-            throws IOException {
+    void anEarlierReleasesStarterIsUntouchedUntilTheLearnerChangesEvenAComment(
+            String id, String file, @TempDir Path folder) throws IOException {
         Workspace workspace = Workspaces.withStarters(folder, id);
         assertFalse(workspace.isEdited(exercise(id)));
 

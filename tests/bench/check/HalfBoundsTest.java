@@ -102,7 +102,8 @@ class HalfBoundsTest {
                 "5b 5c",
                 "waits for the owner",
                 RunKind.SLOW,
-                EditedSolution.ofFile("challenges/variants/5c-owners.java").replacing("Duration.ofSeconds(3)", CONSTANT));
+                EditedSolution.ofFile("challenges/variants/5c-owners.java")
+                        .replacing("Duration.ofSeconds(3)", CONSTANT));
         add(nodes, "6a", "saves each transaction", RunKind.SLOW, savedTransactions());
         add(nodes, "6b 6c", "sends one batch at a time", RunKind.SLOW, oneBatchAtATime());
         add(

@@ -23,6 +23,7 @@ class GivenCodeTest {
                 .file();
         Files.writeString(file, Files.readString(file).replace("offset++", "offset += 2"));
 
-        Check.line("check --strict --rate 200 --time-limit 1 --seed 1", file).failsWith("poll-skip", "came from `offset + 2`", "| for (int offset =");
+        Check.line("check --strict --rate 200 --time-limit 1 --seed 1", file)
+                .failsWith("poll-skip", "came from `offset + 2`", "| for (int offset =");
     }
 }
