@@ -31,18 +31,18 @@ final class OvertakeACopy extends Puzzle {
                         + " reply.")
                 .explain("`retry` holds up only its own request. Another producer's copy can still overtake, and `page`"
                         + " still reads beyond the hole.");
-        solution("Forward each send to the log's owner", "challenges/5b.java")
-                .code("private SendOk handleSend(", "private long append(", "private List<Entry> page(")
-                .change("private SendOk handleSend(")
-                .explain(
-                        "The owner stores a message in the step that assigns its offset, so its log never has a hole.");
+        solution("Claim a slot of lin-kv that holds the message", "challenges/5b.java")
+                .code("long append(", "private boolean tryClaim(", "List<Entry> page(")
+                .change("long append(", "private boolean tryClaim(")
+                .explain("A counter hands out an offset first, and leaves a hole until the message follows. A claim"
+                        + " takes the offset and stores the message in one step, so there is no copy to overtake.");
     }
 
     private static void startWithOneMessage(Setup setup) {
         Action subscribe = Logs.consumer(setup);
         Action produce = setup.client("Producer A", "n1", send(10), send(20), send(30));
         setup.prepare(subscribe, produce, new Action.DeliverAll());
-        setup.show("logs");
-        setup.hold("replicate", "forward");
+        setup.show("logs", "hints");
+        setup.hold("replicate");
     }
 }

@@ -67,6 +67,15 @@ class ChapterTest {
         }
     }
 
+    /** The tasks of these stages excuse a crash, but their solutions need no excuse. */
+    @ParameterizedTest
+    @ValueSource(strings = {"5b", "5c"})
+    void aLogInTheStoreSurvivesCrashesToo(String stage) {
+        String faults = chapter(stage) + ",crash";
+        var outcome = run(stage, faults, 1, "--rate", "200", "--nemesis-interval", "1");
+        assertEquals(Verdict.PASS, outcome.verdict(), outcome.opinion()::toString);
+    }
+
     /** A client is answered when its value is on its way to a second node. Not strict: who begins anew knows nothing at first. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
