@@ -9,7 +9,6 @@ import bench.run.Stage;
 import bench.run.Trial;
 import bench.source.SourceProblem;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import score.Experiments;
 import score.Figure;
@@ -29,11 +28,13 @@ record VariedRun(String stage, String options, int seeds) {
     }
 
     Experiments.Measured measure(Figure figure, String condition, List<String> designs) throws SourceProblem {
-        String key = figure.key();
+        // The share of successes over all seeds is weighted by each seed's operations.
+        List<String> keys = figure == Figure.OK ? List.of(figure.key(), Figure.OPS.key()) : List.of(figure.key());
         var byDesign = new TreeMap<String, Samples>();
         for (String design : designs) {
-            List<Double> bySeed = Samples.of(check(design).measured()).byKey().get(key);
-            byDesign.put(design.replace("variants/", ""), new Samples(Map.of(key, bySeed)));
+            var byKey = new TreeMap<>(Samples.of(check(design).measured()).byKey());
+            byKey.keySet().retainAll(keys);
+            byDesign.put(design.replace("variants/", ""), new Samples(byKey));
         }
         return new Experiments.Measured(figure.label() + ", " + condition, figure, byDesign);
     }
