@@ -24,7 +24,13 @@ jobs:
           distribution: temurin
           java-version: "25"
       # .ci/run can install these only as root. The runner has Maven, npm and Chrome.
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends bubblewrap kcat prometheus
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends apparmor-profiles bubblewrap kcat prometheus
+      # Ubuntu 24.04 lets bubblewrap create its namespaces only with this profile. Later releases load it themselves.
+      - run: |
+          if [ ! -e /etc/apparmor.d/bwrap-userns-restrict ]; then
+            sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/
+          fi
+          sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict
       - if: github.event_name == 'pull_request'
         run: .ci/run
       - if: github.event_name != 'pull_request'

@@ -70,6 +70,9 @@ final class CheckCommand extends Verb {
     private ProcessOptions processes;
 
     @Mixin
+    private SandboxOption sandbox;
+
+    @Mixin
     private StoreOption store;
 
     @Mixin
@@ -110,6 +113,9 @@ final class CheckCommand extends Verb {
 
     @Override
     public Integer call() throws SourceProblem {
+        if (sandbox.isOn()) {
+            return sandbox.run(words);
+        }
         requireCompatibleOptions();
         List<CheckRequest> requests = requests();
         processes.requireMeaning(

@@ -34,7 +34,7 @@ final class CheckHelp {
                             + " --key-count --max-txn-length --max-writes-per-key --client"),
             new Group(
                     "What fails a run", "--official --strict --availability --consistency-models --limit --disk-quota"),
-            new Group("After a failure", "--save-test --debug --debug-port --no-story"),
+            new Group("After a failure", "--save-test --debug --debug-port --no-story --sandbox"),
             new Group("Output", "--verbose --json --history --text --help"),
             new Group(
                     "Real processes and other languages",

@@ -17,6 +17,7 @@ import workshop.Design;
 import workshop.KeptVersion;
 import workshop.Workspace;
 import workshop.exercise.Catalog;
+import workshop.judge.Sandbox;
 
 /**
  * Turns the words of a command line into nodes, for every verb. A word is a stage ({@code 3c}, for its solution), a
@@ -40,9 +41,9 @@ final class NodeNames {
         this.keptVersions = keptVersions;
     }
 
-    /** Knows the kept versions of the workspace around the working directory. */
+    /** Knows the kept versions of the workspace around the working directory. A sandbox shows no workspace. */
     static NodeNames here() {
-        return in(() -> Workspace.find(Catalog.read(Repository.root())));
+        return in(() -> Sandbox.isInside() ? Optional.empty() : Workspace.find(Catalog.read(Repository.root())));
     }
 
     static NodeNames in(Supplier<Optional<Workspace>> workspace) {

@@ -2,6 +2,7 @@ package bench.backend;
 
 import bench.history.Installation;
 import bench.process.Children;
+import bench.process.NodeHeap;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -81,6 +82,8 @@ final class ProcessHost implements Endpoint {
         this.id = id;
         var builder = new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
         builder.environment().put(Disk.DIRECTORY_VARIABLE, disk.toString());
+        NodeHeap.shareOf(engine.nodeIds().size())
+                .ifPresent(option -> builder.environment().put(NodeHeap.VARIABLE, option));
         this.process = Children.start(builder);
         this.messageWriter = thread("stdin", this::writeMessages);
         this.logReader = thread("stderr", this::readLog);

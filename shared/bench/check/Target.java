@@ -89,7 +89,12 @@ public record Target(String name, Path file, Optional<Stage> stage) {
 
     /** Where the program is kept that is built from the source {@code file}. */
     public static Path executableOf(Path file) {
-        return Repository.root().resolve("build").resolve("bin").resolve(executableName(file));
+        return executables().resolve(executableName(file));
+    }
+
+    /** The folder of the programs that are built from source files. */
+    public static Path executables() {
+        return Repository.root().resolve("build").resolve("bin");
     }
 
     /** A stage's id, or a folder and a name below {@code challenges}, or a name and a number for a file from elsewhere. */

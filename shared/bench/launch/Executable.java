@@ -1,6 +1,7 @@
 package bench.launch;
 
 import bench.process.Children;
+import bench.process.NodeHeap;
 import bench.process.TrialStart;
 import bench.source.Compilation;
 import bench.source.NodeSource;
@@ -76,7 +77,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
             exit 1
         done
         { true 3<&0; } 2>/dev/null || exec </dev/null # else Java takes the first file that it opens for its stdin
-        exec "$java" %s -cp "$jar" %s "$@"
+        exec "$java" %s $%s -cp "$jar" %s "$@"
         """;
 
     /**
@@ -137,6 +138,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
         var cache = cache(jar);
         var command = new ArrayList<>(flags);
         command.addFirst(java.toString());
+        NodeHeap.shareOf(1).ifPresent(command::add);
         command.addAll(List.of("-cp", jar.toString(), mainClass)); // with -jar it would be opened, for its manifest
         var whyNoCache = Training.run(command, cache, jar.resolveSibling(script.getFileName() + ".training"));
 
@@ -148,6 +150,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
                         quoted(java),
                         quoted(jar),
                         String.join(" ", flags.stream().map(Executable::quoted).toList()),
+                        NodeHeap.VARIABLE,
                         quoted(mainClass)));
         deleteOlder(script, jar.getParent(), stamp);
         return new Executable(script, jar, whyNoCache);

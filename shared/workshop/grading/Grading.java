@@ -16,6 +16,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,7 @@ import workshop.exercise.Exercise;
 import workshop.grading.Downloads.HandIn;
 import workshop.grading.LearnerGrader.Worker;
 import workshop.judge.Isolation;
+import workshop.judge.Sandbox;
 
 /** Grades a class. All files are copied before any code runs, so a row depends only on its own submission. */
 public final class Grading {
@@ -49,6 +51,7 @@ public final class Grading {
 
     private final Catalog catalog;
     private final long firstSeed;
+    private final Isolation isolation;
     private final Optional<Path> feedback;
     private final Consumer<String> log;
     private final PublishedFiles published;
@@ -61,18 +64,20 @@ public final class Grading {
      */
     public Grading(
             Catalog catalog, long firstSeed, Isolation isolation, Optional<Path> feedback, Consumer<String> log) {
-        this(catalog, firstSeed, feedback, log, folder -> Worker.start(folder, isolation));
+        this(catalog, firstSeed, isolation, feedback, log, folder -> Worker.start(folder, isolation));
     }
 
     Grading(
             Catalog catalog,
             long firstSeed,
+            Isolation isolation,
             Optional<Path> feedback,
             Consumer<String> log,
             Function<Path, Worker> startWorker) {
         this.startWorker = startWorker;
         this.catalog = catalog;
         this.firstSeed = firstSeed;
+        this.isolation = isolation;
         this.feedback = feedback;
         this.log = log;
         this.published = new PublishedFiles(Repository.root(), catalog);
@@ -285,10 +290,12 @@ public final class Grading {
                 notes.add("No exercise's file differs from its starter.");
             }
             var decided = new ArrayList<Row>();
+            var advice = new LinkedHashSet<String>();
             for (Row row : rows) {
-                if (grader.isUndecided(row.id())) {
-                    notes.add("Exercise %s could not be verified (%s)."
-                            .formatted(row.id(), row.reason().orElse("")));
+                Optional<NoMark> noMark = grader.noMark(row.id());
+                if (noMark.isPresent()) {
+                    notes.add(noMark.get().note(row.id(), row.reason().orElse("")));
+                    advice.add(noMark.get().advice());
                 } else {
                     decided.add(row);
                 }
@@ -297,7 +304,7 @@ public final class Grading {
             ofCopy.warning().ifPresent(warnings::add);
             Optional<String> warning = Optional.of(String.join(" ", warnings)).filter(text -> !text.isEmpty());
             Optional<String> error =
-                    warning.filter(_ -> !decided.equals(rows)).map(text -> text + " Grade again on an idle machine.");
+                    warning.filter(_ -> !advice.isEmpty()).map(text -> text + " " + String.join(" ", advice));
             var report = new WorkspaceReport(
                     handIn.folder(),
                     handIn.name(),
@@ -310,7 +317,7 @@ public final class Grading {
                 Path file = WorkingCopy.fileOf(catalog.find(row.id()).orElseThrow());
                 String replay =
                         ofCopy.exercises().get(rows.indexOf(row)).replay().orElse("");
-                page.addExercise(row, grader.failure(row.id()), replayOf(replay, "./jbang", file.toString()));
+                page.addExercise(row, grader.failure(row.id()), replayOf(replay, "./jbang check", file.toString()));
             }
             return withFeedback(report, ownCode(rows, copy), page);
         }
@@ -333,7 +340,7 @@ public final class Grading {
             return row.graded(
                     grader.missesOnlyLimits(row.id()) ? exercise.pointsIfCorrect() : row.points(),
                     row.reason().map(grader::portable),
-                    row.replay().map(command -> replayOf(command, Repository.launcher(), replayable(copy, exercise))));
+                    row.replay().map(command -> replayOf(command, instructorsCheck(), replayable(copy, exercise))));
         }
 
         /** Returns the learner's own file if the judge can use it where it is, and otherwise a copy that stays. */
@@ -369,9 +376,14 @@ public final class Grading {
         }
     }
 
-    /** Gives a {@code check} command another launcher and file. Its options follow the name of its file. */
-    private static String replayOf(String command, String launcher, String file) {
+    /** A replay runs the learner's code as the grading did. */
+    private String instructorsCheck() {
+        return Repository.launcher() + " check" + (isolation == Isolation.SANDBOX ? " " + Sandbox.OPTION : "");
+    }
+
+    /** Gives a {@code check} command another start and file. Its options follow the name of its file. */
+    private static String replayOf(String command, String start, String file) {
         int options = command.indexOf(" --", command.lastIndexOf(".java"));
-        return launcher + " check " + Shell.quoted(file) + (options < 0 ? "" : command.substring(options));
+        return start + " " + Shell.quoted(file) + (options < 0 ? "" : command.substring(options));
     }
 }

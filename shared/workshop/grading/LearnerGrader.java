@@ -31,7 +31,7 @@ final class LearnerGrader {
     private final long firstSeed;
     private final boolean explains;
     private final Map<String, WarmJudge.Result> results = new HashMap<>();
-    private final Set<String> undecided = new HashSet<>();
+    private final Map<String, NoMark> unmarked = new HashMap<>();
     private final Set<String> missingOnlyLimits = new HashSet<>();
     private final Set<String> unreadable = new LinkedHashSet<>();
 
@@ -56,11 +56,9 @@ final class LearnerGrader {
     Judgement judge(Exercise exercise, NodeSource source, Worker worker) {
         String id = exercise.id();
         if (needsJudging(id)) {
-            boolean isRepeat = undecided.remove(id);
+            boolean isRepeat = unmarked.remove(id) != null;
             results.put(id, resultOf(exercise, source, worker));
-            if (mayBeMachinesFault(results.get(id), isRepeat)) {
-                undecided.add(id);
-            }
+            NoMark.of(results.get(id), isRepeat).ifPresent(reason -> unmarked.put(id, reason));
         }
         return results.get(id).judgement();
     }
@@ -70,19 +68,11 @@ final class LearnerGrader {
     }
 
     boolean isUndecided(String exerciseId) {
-        return undecided.contains(exerciseId);
+        return noMark(exerciseId).filter(NoMark::isWorthRepeating).isPresent();
     }
 
-    /**
-     * Load cannot change a simulated run, so a node that proves nothing there has itself to blame. So has one whose
-     * judge ends without a verdict twice.
-     */
-    private static boolean mayBeMachinesFault(WarmJudge.Result result, boolean isRepeat) {
-        return switch (result.judgement()) {
-            case Judgement.Inconclusive _ -> result.ranAsProcesses();
-            case Judgement.Aborted _ -> !isRepeat;
-            default -> false;
-        };
+    Optional<NoMark> noMark(String exerciseId) {
+        return Optional.ofNullable(unmarked.get(exerciseId));
     }
 
     private WarmJudge.Result resultOf(Exercise exercise, NodeSource source, Worker worker) {
@@ -97,7 +87,8 @@ final class LearnerGrader {
         }
         // With a relative path, no message depends on where the copy is.
         var relative = new NodeSource(WorkingCopy.fileOf(exercise), source.text());
-        Submission submission = Submission.of(exercise, relative).graded().fromSeed(firstSeed);
+        Submission submission =
+                Submission.of(exercise, relative).graded().handedIn().fromSeed(firstSeed);
         WarmJudge.Result result = worker.judge().apply(submission, explains);
         boolean missesLimit = result.judgement() instanceof Judgement.Failed failed
                 && failed.anomaly().equals(Obstacles.MISSED_LIMIT);

@@ -29,6 +29,7 @@ import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
+import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
@@ -48,6 +49,8 @@ import workshop.exercise.Exercise;
  * code that may damage the JVM, use a {@link WarmJudge}.
  */
 public final class ExerciseCheck {
+    private static final int FORBIDDEN_USES_SHOWN = 5;
+
     private final Consumer<JudgeEvent> listener;
     private Optional<CheckResult> result = Optional.empty();
     private Optional<OwnThreads> threads = Optional.empty();
@@ -82,6 +85,11 @@ public final class ExerciseCheck {
                 new Target(String.valueOf(source.file().getFileName()), source.file(), Stage.find(submission.stage()));
         listener.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
         try {
+            List<String> forbidden = submission.isHandedIn() ? forbiddenUses(target, submission) : List.of();
+            if (!forbidden.isEmpty()) {
+                String uses = forbidden.stream().limit(FORBIDDEN_USES_SHOWN).collect(Collectors.joining(", "));
+                return new Judgement.Aborted(uses, Judgement.Aborted.Cause.FORBIDDEN_USE);
+            }
             threads = OwnThreads.in(source);
             threads.ifPresent(found -> listener.accept(new JudgeEvent.RunsAsProcesses(found.note())));
             Subject built = threads.isPresent() ? buildExecutable(target, submission) : load(target, source);
@@ -95,7 +103,15 @@ public final class ExerciseCheck {
                     .orElseGet(() -> run(plan));
         } catch (SourceProblem e) {
             return new Judgement.NotRunnable(e.getMessage());
+        } catch (IOException e) {
+            return new Judgement.Aborted("The node's executable cannot be written: " + UserError.reason(e));
         }
+    }
+
+    private static List<String> forbiddenUses(Target target, Submission submission) throws SourceProblem {
+        boolean hasPeers = target.trials(submission.options()).stream()
+                .anyMatch(trial -> trial.options().nodeCount() > 1);
+        return ClassFileAudit.forbiddenUses(Compilation.of(submission.source()), hasPeers);
     }
 
     private Subject load(Target target, NodeSource source) throws SourceProblem {
@@ -105,13 +121,11 @@ public final class ExerciseCheck {
         return subject;
     }
 
-    private static Subject buildExecutable(Target target, Submission submission) throws SourceProblem {
-        Path script = Target.executableOf(target.file()).toAbsolutePath();
-        try {
-            Executable.make(submission.source(), script);
-        } catch (IOException e) {
-            throw new SourceProblem(script + " cannot be built: " + UserError.reason(e));
-        }
+    private static Subject buildExecutable(Target target, Submission submission) throws SourceProblem, IOException {
+        // A sandbox has little room, so each of a learner's executables replaces the one before.
+        Path file = submission.isHandedIn() ? target.file().resolveSibling("HandedIn.java") : target.file();
+        Path script = Target.executableOf(file).toAbsolutePath();
+        Executable.make(submission.source(), script);
         List<String> hazards = submission.source().hazardsAsProcess();
         List<Trial> trials = target.trials(submission.options());
         return new Subject(target, ProcessRunner.of(List.of(script.toString()), hazards, Optional::empty, trials));

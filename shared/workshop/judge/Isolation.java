@@ -18,10 +18,10 @@ public enum Isolation {
      * @throws UserError if the sandbox cannot start
      */
     public void requireStartable() {
-        List<String> java = WorkerProcess.command();
+        List<String> java = WorkerProcess.command(JudgeWorker.class);
         switch (this) {
             case NONE -> TrialStart.require(java.subList(1, java.size()));
-            case SANDBOX -> Sandbox.requireStartable(java);
+            case SANDBOX -> Sandbox.requireStartable();
         }
     }
 }

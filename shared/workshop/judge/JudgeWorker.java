@@ -4,14 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import bench.run.JvmDefaults;
 import bench.source.Watchdog;
-import java.io.BufferedReader;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -19,14 +15,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import node.Json;
 
-/** The process in which a {@link WarmJudge} runs learners' code. It exits when its stdin is closed. */
+/** The process in which a {@link WarmJudge} runs learners' code. It exits when its connection ends. */
 public final class JudgeWorker {
     private static final long CANCEL_INTERVAL_MILLIS = 10;
 
     /** Always the same thread, because the compiler keeps its open archives per thread. */
     private final ExecutorService judging = Executors.newSingleThreadExecutor();
 
-    private final PrintStream replies;
+    private final Connection parent;
     private boolean isCancelled;
 
     /** The {@link #judging} thread while it runs processes. An interrupt ends them, but would harm the compiler. */
@@ -42,34 +38,35 @@ public final class JudgeWorker {
         private static final long serialVersionUID = 1;
     }
 
-    private JudgeWorker(PrintStream replies) {
-        this.replies = replies;
+    private JudgeWorker(Connection parent) {
+        this.parent = parent;
     }
 
-    public static void main(String[] arguments) throws IOException {
-        var requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-        var nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
-        System.setIn(InputStream.nullInputStream());
-        JvmDefaults.install(nowhere);
+    /** @param arguments the path of the socket at which the parent waits */
+    public static void main(String[] arguments) {
+        if (Sandbox.isInside()) {
+            Confinement.forbidLoadingByName();
+        }
+        JvmDefaults.install(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
         try {
-            new JudgeWorker(new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8)).serve(requests);
+            new JudgeWorker(new Connection(() -> SocketChannel.open(UnixDomainSocketAddress.of(arguments[0])))).serve();
         } finally {
             Runtime.getRuntime().halt(0); // A node's threads and shutdown hooks must not keep the process alive.
         }
     }
 
-    private void serve(BufferedReader requests) throws IOException {
+    private void serve() {
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(this::stopCancelledRuns, 0, CANCEL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-        for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-            switch (WorkerProtocol.decode(line, WorkerProtocol.Request.class).orElseThrow()) {
+        parent.receive(WorkerProtocol.Request.class, message -> {
+            switch (message) {
                 case WorkerProtocol.Judge request -> {
                     setCancelled(false);
                     judging.execute(() -> handle(request));
                 }
                 case WorkerProtocol.Cancel _ -> setCancelled(true);
             }
-        }
+        });
     }
 
     private synchronized void setCancelled(boolean cancelled) {
@@ -96,6 +93,7 @@ public final class JudgeWorker {
 
     private void handle(WorkerProtocol.Judge request) {
         boolean isReusable = false;
+        String defect = "";
         try {
             latest = latest.filter(judged ->
                     request.export().isPresent() && judged.submission().equals(request.submission()));
@@ -103,12 +101,11 @@ public final class JudgeWorker {
             workUntilCancelled(judge, request);
             isReusable = !judge.mayHaveDamagedJvm();
         } catch (RuntimeException | Error e) {
-            // Not a message, so the WarmJudge quotes it if the verdict or the explanation is missing.
-            replies.println("This may be a bug in the judge: " + e);
+            defect = "This may be a bug in the judge: " + e;
         }
         Json.MAPPER.clearCaches(); // Otherwise Jackson keeps the classes of every submission loaded.
         setCancelled(false);
-        replies.println(WorkerProtocol.encode(new WorkerProtocol.Idle(isReusable)));
+        parent.send(new WorkerProtocol.Idle(isReusable, defect)).join();
     }
 
     private void workUntilCancelled(ExerciseCheck judge, WorkerProtocol.Judge request) {
@@ -146,8 +143,11 @@ public final class JudgeWorker {
             throw new Cancelled();
         }
         if (event instanceof JudgeEvent.RunsAsProcesses) {
+            if (Sandbox.isInside()) {
+                Confinement.forbidTracing();
+            }
             processRunner = Optional.of(Thread.currentThread());
         }
-        replies.println(WorkerProtocol.encode(new WorkerProtocol.Report(event)));
+        parent.send(new WorkerProtocol.Report(event)).join();
     }
 }

@@ -53,8 +53,21 @@ public sealed interface Judgement {
     /** The file cannot be read, does not compile, or has no node that can be constructed. */
     record NotRunnable(String message) implements Judgement {}
 
-    /** The judge's process ended, or was ended, before it reached a verdict. */
-    record Aborted(String message) implements Judgement {}
+    /** The judge reached no verdict. */
+    record Aborted(String message, Cause cause) implements Judgement {
+        public enum Cause {
+            /** The judge's process failed, ended or was cancelled. */
+            JUDGE_FAILED,
+            /** The node used up the judge's processor time. */
+            NODE_TOO_SLOW,
+            /** The node was handed in, and uses something that could earn it a false pass. None of it has run. */
+            FORBIDDEN_USE
+        }
+
+        public Aborted(String message) {
+            this(message, Cause.JUDGE_FAILED);
+        }
+    }
 
     /**
      * One kind of anomaly in a run.

@@ -1,89 +1,129 @@
 package workshop.judge;
 
+import bench.check.Target;
 import bench.process.Children;
 import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Runs a JVM in bubblewrap, without a network and without this process's environment.
  *
- * <p>The JVM can read the system's programs and libraries, the JDK, its class path and the contents of its working
- * directory. It does not see the course's folder, because instructors keep downloads, solutions and marks there.
- * Everything that it writes goes to a file system in memory that ends with it. So it cannot plant a link in its working
- * directory either, which this process would follow later.
+ * <p>The JVM can read the system's programs and libraries, the JDK, its class path and the files that the caller names.
+ * It does not see the course's folder, because instructors keep downloads, solutions and marks there. It can write only
+ * to three small folders in memory that end with it: {@code /tmp}, its working directory, and the one for executables.
+ * So it cannot plant a link either, which this process would follow later.
  */
-final class Sandbox {
+public final class Sandbox {
+    /** The option with which {@code check} runs in a sandbox. */
+    public static final String OPTION = "--sandbox";
+
     /**
      * As process 1, the JVM takes all its descendants with it. There is no {@code --die-with-parent}, which means the
      * parent's thread: {@link Children} ends the sandbox instead.
      */
     private static final String OPTIONS = "--unshare-user-try --unshare-pid --unshare-net --unshare-ipc --unshare-uts"
-            + " --cap-drop ALL --new-session --as-pid-1 --dir /tmp --proc /proc --dev /dev";
+            + " --cap-drop ALL --new-session --as-pid-1";
 
-    /** The JVM reads its limits on processors and memory from {@code /sys}. */
+    /**
+     * The JVM reads its limits on processors and memory from {@code /sys}. The JDK of Fedora and RHEL reads the crypto
+     * policies.
+     */
     private static final List<Path> SYSTEM = Stream.of(
-                    "/usr/bin", "/usr/lib", "/usr/lib64", "/bin", "/lib", "/lib64", "/etc/ld.so.cache", "/sys")
+                    "/usr/bin",
+                    "/usr/lib",
+                    "/usr/lib64",
+                    "/bin",
+                    "/lib",
+                    "/lib64",
+                    "/etc/ld.so.cache",
+                    "/sys",
+                    "/etc/crypto-policies",
+                    "/usr/share/crypto-policies")
             .map(Path::of)
             .toList();
 
+    private static final Path TEMPORARY = Path.of("/tmp");
+    private static final String MARKER = "IN_THE_JUDGES_SANDBOX";
     private static final String START_UP_CACHE = "-XX:(AOTCache|SharedArchiveFile)=";
+    private static final int MAX_LINE_BYTES = 64 << 10;
+
+    private static final String HOW_TO_INSTALL = """
+        It needs Linux with user namespaces, and bubblewrap 0.7 or newer: apt install bubblewrap
+        Ubuntu 24.04 also needs the AppArmor profile bwrap-userns-restrict:
+            sudo apt install apparmor-profiles
+            sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/
+            sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict\
+        """;
 
     private Sandbox() {}
 
-    /** Returns a builder for a {@code java} command line, with {@code directory} as its working directory. */
-    static ProcessBuilder around(List<String> java, Path directory) throws IOException {
-        List<Path> files;
-        try (Stream<Path> listed = Files.list(directory.toAbsolutePath())) {
-            files = listed.toList();
-        }
-        return around(java, directory.toAbsolutePath().toString(), files);
+    /** Whether this JVM runs in a sandbox. */
+    public static boolean isInside() {
+        return System.getenv(MARKER) != null;
     }
 
-    private static ProcessBuilder around(List<String> java, String directory, List<Path> files) throws IOException {
+    /**
+     * Runs a main class in a sandbox, with this JVM's working directory and a worker's limits.
+     *
+     * @param files what it can read of the user's
+     * @param output receives each line of its stdout and stderr
+     * @return its exit code
+     * @throws UserError if the sandbox cannot start
+     */
+    public static int run(Class<?> main, List<String> arguments, List<Path> files, Consumer<String> output) {
+        requireStartable();
+        var java = new ArrayList<>(WorkerProcess.command(main));
+        java.addAll(arguments);
+        try {
+            Process process = Children.start(around(java, Path.of(""), files).redirectErrorStream(true));
+            try {
+                process.getOutputStream().close();
+                ShortLines.read(process.getInputStream(), MAX_LINE_BYTES, output);
+                return process.onExit().join().exitValue();
+            } finally {
+                Children.kill(List.of(process));
+            }
+        } catch (IOException e) {
+            throw refusal(e.getMessage(), HOW_TO_INSTALL);
+        }
+    }
+
+    /** Returns a builder for a {@code java} command line that works in {@code directory}, and can read {@code files}. */
+    static ProcessBuilder around(List<String> java, Path directory, List<Path> files) throws IOException {
+        List<Path> visible = Stream.of(
+                        SYSTEM, JdkFiles.of(Path.of(System.getProperty("java.home"))), filesOfProgram(java), files)
+                .flatMap(List::stream)
+                .map(Sandbox::absolute)
+                .toList();
+        List<Path> writable = List.of(TEMPORARY, absolute(directory), absolute(Target.executables()));
         var command = new ArrayList<>(List.of("bwrap"));
         command.addAll(List.of(OPTIONS.split(" ")));
-        command.addAll(List.of("--dir", directory, "--chdir", directory));
-        var visible = new ArrayList<Path>();
-        for (List<Path> paths : List.of(SYSTEM, filesOfJdk(), filesOfProgram(java), files)) {
-            for (Path path : paths) {
-                if (visible.stream().noneMatch(path::startsWith)) {
-                    visible.add(path);
-                    command.addAll(List.of("--ro-bind-try", path.toString(), path.toString()));
-                }
-            }
-        }
-        command.add("--");
+        command.addAll(new Mounts(visible, writable).options());
+        command.addAll(List.of("--chdir", absolute(directory).toString(), "--"));
         command.addAll(java);
 
         var builder = new ProcessBuilder(command);
         builder.environment().keySet().removeIf(name -> !name.matches("LANG|LC_.*"));
-        builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", "/tmp"));
+        builder.environment().putAll(Map.of("PATH", "/usr/bin:/bin", "HOME", TEMPORARY.toString(), MARKER, "1"));
         return builder;
     }
 
-    /** A distribution's JDK has links to its configuration in {@code /etc}. */
-    private static List<Path> filesOfJdk() throws IOException {
-        Path home = Path.of(System.getProperty("java.home"));
-        var files = new ArrayList<>(List.of(home));
-        try (Stream<Path> tree = Files.walk(home)) {
-            for (Path link : tree.filter(Files::isSymbolicLink).toList()) {
-                files.add(link.resolveSibling(Files.readSymbolicLink(link)).normalize());
-            }
-        }
-        return files;
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
     }
 
     private static List<Path> filesOfProgram(List<String> java) {
-        Stream<String> classPath = Stream.of(java.get(java.indexOf("-cp") + 1).split(File.pathSeparator));
-        Stream<String> caches = java.stream()
+        int classPathOption = java.indexOf("-cp");
+        Stream<String> classPath = Stream.of(java.get(classPathOption + 1).split(File.pathSeparator));
+        Stream<String> caches = java.subList(0, classPathOption).stream()
                 .filter(option -> option.matches(START_UP_CACHE + ".*"))
                 .map(option -> option.replaceFirst(START_UP_CACHE, ""));
         return Stream.concat(classPath, caches)
@@ -93,29 +133,33 @@ final class Sandbox {
     }
 
     /**
-     * Starts this JVM in a sandbox, but does not run its main method.
+     * Runs the {@link SandboxTrial}.
      *
-     * @throws UserError if that fails
+     * @throws UserError if it fails
      */
-    static void requireStartable(List<String> java) {
-        var trial = new ArrayList<>(java);
-        trial.add(1, "--dry-run");
-        Children.Finished finished;
+    static void requireStartable() {
+        Children.Finished trial;
         try {
-            finished = Children.run(around(trial, "/tmp", List.of()).redirectErrorStream(true));
+            trial = Children.run(around(WorkerProcess.command(SandboxTrial.class), TEMPORARY, List.of())
+                    .redirectErrorStream(true));
         } catch (IOException e) {
-            throw refusal(e.getMessage());
+            throw refusal(e.getMessage(), HOW_TO_INSTALL);
         }
-        if (finished.exitCode() != 0 && !Children.areEnding()) {
-            throw refusal(finished.output().lines().findFirst().orElse("exit code " + finished.exitCode()));
+        List<String> lines = trial.output().lines().toList();
+        if (trial.exitCode() == SandboxTrial.JDK_FAILS) {
+            throw refusal(
+                    "the JDK in " + System.getProperty("java.home") + " fails there with " + lines.getLast(),
+                    "It may need a file that the sandbox hides. Set JAVA_HOME to another JDK, such as Temurin.");
+        }
+        if (trial.exitCode() != 0 && !Children.areEnding()) {
+            throw refusal(lines.isEmpty() ? "exit code " + trial.exitCode() : lines.getFirst(), HOW_TO_INSTALL);
         }
     }
 
-    private static UserError refusal(String reason) {
+    private static UserError refusal(String reason, String advice) {
         return new UserError(
-                "--verify runs the learners' code in a sandbox, which cannot start: " + reason.strip() + "\n"
-                        + "It needs Linux with user namespaces, and the package bubblewrap: apt install bubblewrap\n"
-                        + "If you trust all of this code with your files and your network, add --no-sandbox.",
+                "The learners' code runs in a sandbox, which cannot start: " + reason.strip() + "\n" + advice + "\n"
+                        + "If you trust all of this code with your files and your network, grade with --no-sandbox.",
                 ExitCodes.UNAVAILABLE);
     }
 }

@@ -13,6 +13,7 @@ import workshop.exercise.Exercise;
  * @param options options of {@code check} to add to those runs
  * @param file the path that messages show, and that {@code //SOURCES} lines are relative to
  * @param isGraded whether the judge gives it more time. Its runs are the same.
+ * @param isHandedIn whether the node must keep to the {@link AllowList}
  * @param firstSeed where the seeds of the official and stress runs begin
  */
 public record Submission(
@@ -22,9 +23,10 @@ public record Submission(
         String file,
         String text,
         boolean isGraded,
+        boolean isHandedIn,
         long firstSeed) {
     public Submission(String stage, List<String> options, String file, String text) {
-        this(stage, options, List.of(), file, text, false, 1);
+        this(stage, options, List.of(), file, text, false, false, 1);
     }
 
     public static Submission of(Exercise exercise, NodeSource source) {
@@ -35,19 +37,24 @@ public record Submission(
                 source.file().toString(),
                 source.text(),
                 false,
+                false,
                 1);
     }
 
     public Submission graded() {
-        return new Submission(stage, options, limits, file, text, true, firstSeed);
+        return new Submission(stage, options, limits, file, text, true, isHandedIn, firstSeed);
+    }
+
+    public Submission handedIn() {
+        return new Submission(stage, options, limits, file, text, isGraded, true, firstSeed);
     }
 
     public Submission fromSeed(long seed) {
-        return new Submission(stage, options, limits, file, text, isGraded, seed);
+        return new Submission(stage, options, limits, file, text, isGraded, isHandedIn, seed);
     }
 
     public Submission withoutLimits() {
-        return new Submission(stage, options, List.of(), file, text, isGraded, firstSeed);
+        return new Submission(stage, options, List.of(), file, text, isGraded, isHandedIn, firstSeed);
     }
 
     NodeSource source() {

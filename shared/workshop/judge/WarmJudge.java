@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import workshop.judge.Judgement.Aborted;
 
 /**
  * Judges one submission at a time in a worker process, which stays alive so that the compiler and the simulator stay
@@ -33,6 +34,8 @@ public final class WarmJudge implements AutoCloseable {
 
     /** A grader's machine may be slower than the one on which the node passed. */
     private static final Duration MAX_CPU_TIME_TO_VERIFY = MAX_CPU_TIME.multipliedBy(4);
+
+    private static final Aborted CANCELLED = new Aborted("The run was cancelled.");
 
     private static final long INSPECTION_INTERVAL_MILLIS = 250;
 
@@ -105,16 +108,16 @@ public final class WarmJudge implements AutoCloseable {
             }
         }
 
-        /** Reports the end, and gives {@code reason} in place of anything that is still owed. */
-        void finish(String reason) {
+        /** Reports the end, and gives {@code end} in place of anything that is still owed. */
+        void finish(Aborted end) {
             if (owesVerdict) {
-                report(new JudgeEvent.Judged(new Judgement.Aborted(reason)));
+                report(new JudgeEvent.Judged(end));
             }
             if (owesExplanation) {
-                report(new JudgeEvent.Explained(List.of("No explanation. " + reason), Optional.empty()));
+                report(new JudgeEvent.Explained(List.of("No explanation. " + end.message()), Optional.empty()));
             }
             if (owesExport) {
-                report(new JudgeEvent.NotWritten(reason));
+                report(new JudgeEvent.NotWritten(end.message()));
             }
             report(new JudgeEvent.Finished());
         }
@@ -124,14 +127,18 @@ public final class WarmJudge implements AutoCloseable {
     public record Result(Judgement judgement, List<String> explanation, boolean ranAsProcesses) {}
 
     public WarmJudge() {
+        Isolation.NONE.requireStartable();
         this(Path.of(""), Isolation.NONE);
     }
 
-    /** @param directory the worker's working directory, which the paths of submissions are relative to */
+    /**
+     * Call {@link Isolation#requireStartable} first, once for all judges.
+     *
+     * @param directory the worker's working directory, which the paths of submissions are relative to
+     */
     public WarmJudge(Path directory, Isolation isolation) {
         this.directory = directory;
         this.isolation = isolation;
-        isolation.requireStartable();
         inspector.scheduleWithFixedDelay(this::inspect, 0, INSPECTION_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -238,7 +245,7 @@ public final class WarmJudge implements AutoCloseable {
             try {
                 worker = WorkerProcess.start(directory, isolation, new Replies());
             } catch (IOException e) {
-                job.finish("The judge's process cannot be started: " + e.getMessage());
+                job.finish(new Aborted("The judge's process cannot be started: " + e.getMessage()));
                 return;
             }
         }
@@ -253,18 +260,19 @@ public final class WarmJudge implements AutoCloseable {
         }
         Duration maxCpuTime = running.request.submission().isGraded() ? MAX_CPU_TIME_TO_VERIFY : MAX_CPU_TIME;
         if (running.isCancelled() && System.nanoTime() - running.killAtNanos.getAsLong() > 0) {
-            replaceWorker("The run was cancelled.");
+            replaceWorker(CANCELLED);
         } else if (worker.cpuTime().minus(running.cpuTimeAtStart).compareTo(maxCpuTime) > 0) {
-            replaceWorker("The judge gave up after " + maxCpuTime.toMinutes() + " minutes of processor time."
-                    + " Look for a handler whose work or messages grow with every operation.");
+            String reason = "The judge gave up after " + maxCpuTime.toMinutes() + " minutes of processor time."
+                    + " Look for a handler whose work or messages grow with every operation.";
+            replaceWorker(new Aborted(reason, Aborted.Cause.NODE_TOO_SLOW));
         }
     }
 
-    private void replaceWorker(String reason) {
+    private void replaceWorker(Aborted end) {
         Job ended = running;
         killWorker();
         if (ended != null) {
-            ended.finish(reason);
+            ended.finish(end);
         }
         // If even the warm-up fails, another attempt would fail too.
         if (waiting == null && ended != null && ended.request.submission() != WARM_UP) {
@@ -302,11 +310,11 @@ public final class WarmJudge implements AutoCloseable {
                     case WorkerProtocol.Report(JudgeEvent event) -> running.report(event);
                     case WorkerProtocol.Idle idle
                     when idle.isReusable() -> {
-                        running.finish("The run was cancelled.");
+                        running.finish(CANCELLED);
                         running = null;
                         startWaitingJob();
                     }
-                    case WorkerProtocol.Idle _ -> replaceWorker(sender.lastOutput());
+                    case WorkerProtocol.Idle idle -> replaceWorker(new Aborted(idle.defect()));
                 }
             }
         }
@@ -316,7 +324,7 @@ public final class WarmJudge implements AutoCloseable {
             synchronized (WarmJudge.this) {
                 if (sender == worker) {
                     String reason = "The judge's process exited. Check that the node does not end the JVM. ";
-                    replaceWorker((reason + sender.lastOutput()).strip());
+                    replaceWorker(new Aborted((reason + sender.lastOutput()).strip()));
                 }
             }
         }

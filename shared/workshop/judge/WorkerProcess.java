@@ -1,27 +1,39 @@
 package workshop.judge;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import bench.process.Children;
 import bench.process.JvmCommand;
+import bench.process.NodeHeap;
 import bench.support.Repository;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.io.InputStream;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import tools.jackson.core.JacksonException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A running {@link JudgeWorker}, as its parent sees it. */
 final class WorkerProcess {
     /** Enough for every stage, and small enough that a leaking node fills it before the machine swaps. */
     private static final long DEFAULT_MAX_HEAP_BYTES = 2L << 30;
 
+    private static final int MAX_OUTPUT_LINE_BYTES = 1_000;
+
+    /** A process that the worker left behind may keep its output open. */
+    private static final long OUTPUT_GRACE_SECONDS = 2;
+
     private final Process process;
     private final Isolation isolation;
-    private final PrintWriter requests;
+    private final Connection connection;
+    private final CompletableFuture<Void> endOfOutput = new CompletableFuture<>();
     private volatile String lastOutput = "";
 
     /** Receives a worker's replies, on the thread that reads them. */
@@ -31,44 +43,88 @@ final class WorkerProcess {
         void onExit(WorkerProcess worker);
     }
 
-    private WorkerProcess(Process process, Isolation isolation) {
+    /** A socket that takes one connection. The worker makes it before any node runs, so no node can make another. */
+    private record Rendezvous(ServerSocketChannel server, Path file) {
+        static Rendezvous open() throws IOException {
+            ServerSocketChannel server =
+                    ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(null);
+            Path file = ((UnixDomainSocketAddress) server.getLocalAddress()).getPath();
+            file.toFile().deleteOnExit();
+            return new Rendezvous(server, file);
+        }
+
+        SocketChannel accept() throws IOException {
+            try {
+                return server.accept();
+            } finally {
+                close();
+            }
+        }
+
+        void close() {
+            try {
+                server.close();
+                Files.deleteIfExists(file);
+            } catch (IOException _) {
+                // What is left is an empty file in the temporary folder.
+            }
+        }
+    }
+
+    private WorkerProcess(Process process, Isolation isolation, Connection connection) {
         this.process = process;
         this.isolation = isolation;
-        this.requests = new PrintWriter(process.outputWriter(UTF_8), true);
+        this.connection = connection;
     }
 
     static WorkerProcess start(Path directory, Isolation isolation, Listener listener) throws IOException {
-        ProcessBuilder builder = switch (isolation) {
-            case NONE ->
-                new ProcessBuilder(command())
-                        .directory(directory.toAbsolutePath().toFile());
-            case SANDBOX -> Sandbox.around(command(), directory);
-        };
-        var worker = new WorkerProcess(Children.start(builder.redirectErrorStream(true)), isolation);
+        var rendezvous = Rendezvous.open();
+        Process process;
+        try {
+            process = Children.start(
+                    builder(directory, isolation, rendezvous.file()).redirectErrorStream(true));
+        } catch (IOException e) {
+            rendezvous.close();
+            throw e;
+        }
+        process.onExit().thenRun(rendezvous::close);
+        process.getOutputStream().close();
+        var worker = new WorkerProcess(process, isolation, new Connection(rendezvous::accept));
+        Thread.ofPlatform().daemon().name("judge-output").start(worker::readOutput);
         Thread.ofPlatform().daemon().name("judge-replies").start(() -> worker.readReplies(listener));
         return worker;
     }
 
-    static List<String> command() {
-        long maxHeapBytes =
-                Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory());
+    private static ProcessBuilder builder(Path directory, Isolation isolation, Path socket) throws IOException {
+        var java = new ArrayList<>(command(JudgeWorker.class));
+        java.add(socket.toAbsolutePath().toString());
+        if (isolation == Isolation.NONE) {
+            return new ProcessBuilder(java).directory(directory.toAbsolutePath().toFile());
+        }
+        try (Stream<Path> submission = Files.list(directory)) {
+            return Sandbox.around(
+                    java,
+                    directory,
+                    Stream.concat(submission, Stream.of(socket)).toList());
+        }
+    }
+
+    /** Returns the command line for a JVM with a worker's limits. */
+    static List<String> command(Class<?> main) {
+        long maxHeapMegabytes =
+                Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory()) >> 20;
         // In another working directory, the worker might not find the course by itself.
         String root = "-Dbench.root=" + Repository.root().toAbsolutePath();
-        return JvmCommand.likeThisOne(JudgeWorker.class, List.of("-Xmx" + (maxHeapBytes >> 20) + "m", root));
+        return JvmCommand.likeThisOne(
+                main, List.of("-Xmx" + maxHeapMegabytes + "m", NodeHeap.option(maxHeapMegabytes), root));
     }
 
     private void readReplies(Listener listener) {
-        try (BufferedReader lines = process.inputReader(UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                Optional<WorkerProtocol.Reply> reply = WorkerProtocol.decode(line, WorkerProtocol.Reply.class);
-                if (reply.isPresent()) {
-                    listener.onReply(this, reply.get());
-                } else if (!line.contains("Picked up ")) { // The JVM echoes JAVA_TOOL_OPTIONS.
-                    lastOutput = line;
-                }
-            }
-        } catch (IOException | JacksonException e) {
-            // The worker was killed, perhaps in the middle of a line.
+        try {
+            connection.receive(WorkerProtocol.Reply.class, reply -> listener.onReply(this, reply));
+            endOfOutput
+                    .completeOnTimeout(null, OUTPUT_GRACE_SECONDS, TimeUnit.SECONDS)
+                    .join();
         } finally {
             if (!Children.areEnding()) { // Ctrl-C ends this process and the worker together.
                 listener.onExit(this);
@@ -76,12 +132,26 @@ final class WorkerProcess {
         }
     }
 
-    /** If the worker has died, the request is lost and the listener hears of the exit. */
-    void send(Record request) {
-        requests.println(WorkerProtocol.encode(request));
+    private void readOutput() {
+        try (InputStream output = process.getInputStream()) {
+            ShortLines.read(output, MAX_OUTPUT_LINE_BYTES, line -> {
+                if (!line.contains("Picked up ")) { // The JVM echoes JAVA_TOOL_OPTIONS.
+                    lastOutput = line;
+                }
+            });
+        } catch (IOException _) {
+            // The worker was killed.
+        } finally {
+            endOfOutput.complete(null);
+        }
     }
 
-    /** The last line that the worker printed and that was not a reply, or an empty string. */
+    /** If the worker has died, the request is lost and the listener hears of the exit. */
+    void send(Record request) {
+        connection.send(request);
+    }
+
+    /** The start of the last line that the worker or its node printed, or an empty string. */
     String lastOutput() {
         return lastOutput;
     }

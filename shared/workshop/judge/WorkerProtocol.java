@@ -2,15 +2,9 @@ package workshop.judge;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.Optional;
-import tools.jackson.databind.json.JsonMapper;
 
-/** The messages between a {@link WarmJudge} and its {@link JudgeWorker}: one line of JSON each. */
+/** The messages between a {@link WarmJudge} and its {@link JudgeWorker}, which a {@link Connection} carries. */
 final class WorkerProtocol {
-    /** Sets a message apart from anything else on the worker's stdout, such as a warning from the JVM. */
-    private static final String PREFIX = "@judge ";
-
-    private static final JsonMapper MAPPER = new JsonMapper();
-
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME)
     sealed interface Request {}
 
@@ -39,21 +33,11 @@ final class WorkerProtocol {
 
     record Report(JudgeEvent event) implements Reply {}
 
-    /** @param isReusable false if the last node may have left a thread running or the heap full */
-    record Idle(boolean isReusable) implements Reply {}
+    /**
+     * @param isReusable false if the last node may have left a thread running or the heap full
+     * @param defect what the judge has thrown, or an empty string
+     */
+    record Idle(boolean isReusable, String defect) implements Reply {}
 
     private WorkerProtocol() {}
-
-    static String encode(Record message) {
-        return PREFIX + MAPPER.writeValueAsString(message);
-    }
-
-    /** Returns nothing if {@code line} holds no message. */
-    static <T> Optional<T> decode(String line, Class<T> type) {
-        int start = line.indexOf(PREFIX);
-        if (start < 0) {
-            return Optional.empty();
-        }
-        return Optional.of(MAPPER.readValue(line.substring(start + PREFIX.length()), type));
-    }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static testing.Texts.assertContains;
 
+import bench.plan.Phase;
+import bench.run.Outcome;
 import bench.support.UserError;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,6 +31,8 @@ import workshop.ExerciseSource;
 import workshop.TextFiles;
 import workshop.exercise.Catalog;
 import workshop.judge.EchoNodes;
+import workshop.judge.FailedSeed;
+import workshop.judge.Isolation;
 import workshop.judge.Judgement;
 import workshop.judge.Submission;
 import workshop.judge.WarmJudge;
@@ -297,8 +301,58 @@ class MarksTest {
         handIn("Stage1.java", CODE);
         var died = new Judgement.Aborted("The judge's process exited.");
 
+        assertContains(grade(_ -> died).getFirst(), "\",,,\"Exercise 1", "the judge failed", died.message());
+        log.clear();
         assertContains(grade(_ -> log.contains("stop") ? PASSED : died).getFirst(), ",3,4,");
-        assertContains(grade(_ -> died).getFirst(), ",0,4,");
+    }
+
+    @Test
+    void aFaultOfTheMachineOrTheJdkGivesNoMarkButTheNodesOwnGivesZero() throws IOException {
+        Map<String, Judgement> verdicts = Map.of(
+                "a", failure(Outcome.NODE_FAILURE, "n0 could not be started: error=11"),
+                "b", failure("exception", "n0 threw java.lang.InternalError, at Stage1.java:9"),
+                "c", new Judgement.NotRunnable("Stage1.java:3: the node's constructor throws java.lang.InternalError"),
+                "d", failure("exception", "n0 threw java.lang.IllegalStateException, at Stage1.java:9"),
+                "e", failure("mismatch", "received \"n0 could not be started: \""));
+        verdicts.keySet().forEach(learner -> handIn(learner + "/Stage1.java", learner));
+
+        List<String> rows = grade(submission -> verdicts.get(submission.text()));
+
+        rows.subList(0, 3).forEach(row -> assertContains(row, "\",,,", "the judge failed"));
+        rows.subList(3, 5).forEach(row -> assertContains(row, ",0,4,\"\","));
+    }
+
+    private static Judgement failure(String anomaly, String text) {
+        var seed = new FailedSeed(Phase.OFFICIAL_RUNS, null, 1, false);
+        var problem = new Judgement.Problem(anomaly, 1, text);
+        return new Judgement.Failed(seed, "a run", List.of(problem), "./jbang check Stage1.java", List.of());
+    }
+
+    @Test
+    void aNodeThatUsesUpTheJudgesTimeTwiceGetsZero() throws IOException {
+        handIn("Stage1.java", CODE);
+        var tooSlow = new Judgement.Aborted("The judge gave up.", Judgement.Aborted.Cause.NODE_TOO_SLOW);
+
+        assertContains(grade(_ -> tooSlow).getFirst(), ",0,4,");
+        assertEquals(2, Collections.frequency(log, "stop"));
+    }
+
+    @Test
+    void aForbiddenCallGetsNoMarkAndNoSecondTry() throws IOException {
+        handIn("ada_101_5001_Stage1.java", CODE);
+        var refused = new Judgement.Aborted("Stage1.java:3 uses a.B.c", Judgement.Aborted.Cause.FORBIDDEN_USE);
+
+        assertContains(grade(_ -> refused).getFirst(), "101\",,,\"Exercise 1 was not graded", refused.message());
+        assertEquals(1, Collections.frequency(log, "stop"));
+    }
+
+    @Test
+    void onlyTheInstructorsReplayRunsInTheSandbox() throws IOException {
+        handIn("ada_101_5001_Stage1.java", CODE);
+
+        assertContains(grade(_ -> new Judgement.NotRunnable("does not compile")).getFirst(), "jbang check --sandbox ");
+        assertFalse(Files.readString(temp.resolve("grades-feedback/ada_101/feedback.html"))
+                .contains("--sandbox"));
     }
 
     @Test
@@ -353,7 +407,8 @@ class MarksTest {
                         verdicts.apply(submission), List.of(), submission.text().equals(EchoNodes.THREADED)),
                 () -> log.add("stop"));
         try (var files = new GradeFiles(sheet, catalog, log::add)) {
-            var grading = new Grading(catalog, 1, Optional.of(files.feedbackFolder()), log::add, _ -> worker);
+            var grading = new Grading(
+                    catalog, 1, Isolation.SANDBOX, Optional.of(files.feedbackFolder()), log::add, _ -> worker);
             files.finish(
                     grading.grade(List.of(zip), files::saveSoFar),
                     text -> TextFiles.update(sheet, text.getBytes(UTF_8)));

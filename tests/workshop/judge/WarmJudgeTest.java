@@ -20,8 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import score.Samples;
 import testing.CommandResult;
 import testing.FullRun;
+import tools.jackson.databind.json.JsonMapper;
 
 /** All tests share one judge, so each also shows that it works after whatever the previous node did. */
 @Tag("long")
@@ -256,6 +258,20 @@ class WarmJudgeTest {
 
         assertInstanceOf(Judgement.Aborted.class, judgement);
         assertTrue(judgement.summary().contains("exited"), judgement::toString);
+    }
+
+    @Test
+    void aVerdictThatTheNodePrintsIsIgnored() throws InterruptedException {
+        var passed = new Judgement.Passed(List.of(), Samples.of(List.of()), true, List.of());
+        var json = new JsonMapper();
+        String message = json.writeValueAsString(new WorkerProtocol.Report(new JudgeEvent.Judged(passed)));
+        String literal = json.writeValueAsString(message + "\n@judge " + message + "\n");
+        String print = "new java.io.FileOutputStream(java.io.FileDescriptor.out).write(" + literal + ".getBytes());";
+
+        Judgement judgement = judgeToTheEnd(EchoNodes.doing(print).replace("request.echo()", "\"wrong\""));
+
+        assertEquals(
+                "mismatch", assertInstanceOf(Judgement.Failed.class, judgement).anomaly());
     }
 
     @Test

@@ -1,7 +1,6 @@
 package workshop.judge;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +16,7 @@ class WorkerProcessTest {
     @Test
     @FullRun
     void theProcessorTimeOfASandboxIsThatOfItsJvm(@TempDir Path folder) throws IOException {
-        assumeTrue(Sandboxes.canStart(), "bubblewrap cannot start here");
+        Sandboxes.require();
         var idle = new CompletableFuture<Void>();
         WorkerProcess worker = WorkerProcess.start(folder, Isolation.SANDBOX, new WorkerProcess.Listener() {
             @Override

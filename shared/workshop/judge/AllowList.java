@@ -1,0 +1,155 @@
+package workshop.judge;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The types and members that a handed-in node may use. A simulated node shares its JVM with the judge, so nothing here
+ * may load a class, run native code, open another object's fields or change the JVM's global state.
+ *
+ * <p>Files and the standard streams are allowed, because the {@link Sandbox} and the {@link Connection} keep them from
+ * the judge. {@link ClassFileAudit} also refuses every member whose signature has a type that is not listed.
+ */
+final class AllowList {
+    private static final String ALL = ".*";
+    private static final String NONE = "";
+
+    /** The parts of the allowed packages that load classes by name, or use reflection. */
+    private static final Pattern EXCLUDED = Pattern.compile("java\\.util\\.(ServiceLoader|\\w*ResourceBundle).*"
+            + "|java\\.util\\.concurrent\\.atomic\\.\\w+FieldUpdater"
+            + "|java\\.io\\.Object(Input|Output|Stream).*"
+            + "|java\\.nio\\.file\\.FileSystems");
+
+    /** Matches the members that have to do with files, as {@code type.member} followed by the descriptor. */
+    private static final Pattern ABOUT_FILES = Pattern.compile(
+            "java[./](io[./](File(?!NotFound)|RandomAccessFile)|nio[./](file|channels)|util[./]zip[./]ZipFile)");
+
+    /** Those of them that a node needs to write a log. */
+    private static final Pattern WRITES_A_LOG = Pattern.compile("java\\.io\\.(File(Writer|OutputStream|Descriptor)\\."
+            + "|Print(Writer|Stream)\\.<init>|File\\.(<init>|toPath|getParentFile|mkdirs|separator))"
+            + "|java\\.nio\\.file\\.(Paths\\.|Path\\.(of|resolve|getParent|toFile|toString|toAbsolutePath)"
+            + "|Files\\.(write|newBufferedWriter|newOutputStream|createDirectories|createTempFile)"
+            + "|StandardOpenOption\\.(APPEND|CREATE(?!_)|TRUNCATE_EXISTING|WRITE))");
+
+    /** The first rule that has a type decides on its members. */
+    private static final List<Rule> RULES = List.of(
+            new Rule("node", "Loop", NONE),
+            new Rule(
+                    "node",
+                    "Condition|Disk|Invariants|Json|Loop.Await|Loop.Stopped|Message|MonotonicClock|Mutex|Node|Node.Init"
+                            + "|Node.InitOk|Notice|Parallel|Request|ResettableTimer|RpcError|SimulatorHints",
+                    ALL),
+            new Rule("kv", ALL, ALL),
+            new Rule(
+                    "java.lang",
+                    "Class",
+                    "cast|desiredAssertionStatus|get(Canonical|Simple|Type)?Name|getEnumConstants|is[A-Z]\\w+|toString"),
+            new Rule(
+                    "java.lang",
+                    "System",
+                    "arraycopy|console|currentTimeMillis|err|exit|gc|getenv|getLogger|getProperty|identityHashCode|in"
+                            + "|lineSeparator|nanoTime|out"),
+            new Rule(
+                    "java.lang",
+                    "Runtime",
+                    "addShutdownHook|availableProcessors|exit|gc|getRuntime|halt|(free|max|total)Memory"),
+            new Rule(
+                    "java.lang",
+                    "Thread",
+                    "<init>|(MIN|NORM|MAX)_PRIORITY|currentThread|dumpStack|get(Id|Name|Priority|StackTrace|State)"
+                            + "|holdsLock|interrupt(ed)?|is[A-Z]\\w+|join|of(Platform|Virtual)|onSpinWait|run"
+                            + "|set(Daemon|Name|Priority|UncaughtExceptionHandler)|sleep|start(VirtualThread)?|threadId"
+                            + "|toString|yield"),
+            new Rule("java.lang", "ProcessHandle", "current|pid"),
+            new Rule(
+                    "java.lang",
+                    "Object|Record|Enum|Void|Boolean|Byte|Character.*|Short|Integer|Long|Float|Double|Number|(Strict)?Math"
+                        + "|String|(Abstract)?StringBuilder|StringBuffer|CharSequence|Appendable|Readable|IO"
+                        + "|AutoCloseable|Cloneable|Comparable|Iterable|Runnable|StackTraceElement|System.Logger.*"
+                        + "|Thread\\..*|(Inheritable)?ThreadLocal|ScopedValue.*|Deprecated|FunctionalInterface"
+                        + "|SafeVarargs",
+                    ALL),
+            new Rule("java.lang.ref", "(Soft|Weak)?Reference", ALL),
+            new Rule("java.util", "Locale|TimeZone", "(?!setDefault).*"),
+            new Rule(
+                    "java.util(.concurrent(.atomic|.locks)?|.function|.random|.regex|.stream|.zip)?"
+                            + "|java.time(.chrono|.format|.temporal)?|java.lang.annotation|java.math|java.text"
+                            + "|java.io|java.nio(.charset|.file|.file.attribute)?",
+                    ALL,
+                    ALL),
+            new Rule("java.nio.channels(.spi)?", "File\\w+.*|\\w*ByteChannel|\\w*InterruptibleChannel|Channels?", ALL),
+            new Rule(
+                    "java.util.logging",
+                    "Logger|Level",
+                    "[A-Z]+|get(Global|Logger)|isLoggable|setLevel|log|severe|warning|info|config|fine(r|st)?"),
+            new Rule("java.security", "MessageDigest|SecureRandom", ALL),
+            new Rule("tools.jackson.core(.type)?", "JsonPointer|TreeNode|TypeReference", ALL),
+            new Rule("tools.jackson.databind.node", ALL, ALL),
+            new Rule("tools.jackson.databind", "JsonNode|(Des|S)erializationFeature|PropertyNamingStrateg.*", ALL),
+            new Rule(
+                    "tools.jackson.databind(.json|.cfg)?",
+                    "Object(Mapper|Reader|Writer)|JsonMapper|JsonMapper.Builder|MapperBuilder",
+                    "<init>|build(er)?|shared|configure|disable|enable|propertyNamingStrategy|convertValue"
+                            + "|create(Array|Object)Node|getNodeFactory|reader(For)?|readTree|readValue|treeToValue"
+                            + "|valueToTree|writer(For|WithDefaultPrettyPrinter)?|writeValue(AsBytes|AsString)?"),
+            new Rule(
+                    "com.fasterxml.jackson.annotation",
+                    "Json(Alias|AnyGetter|AnySetter|Creator|Format|Getter|Ignore|IgnoreProperties|Include|Key|Property"
+                        + "|PropertyOrder|Setter|SubTypes|TypeInfo|TypeName|Unwrapped|Value)(\\..*)?|Nulls|OptBoolean",
+                    NONE),
+            // The compiler names these for lambdas, records, switches and string concatenation.
+            new Rule(
+                    "java.lang.invoke",
+                    "CallSite|ConstantBootstraps|LambdaMetafactory|MethodHandles?|MethodHandles.Lookup|MethodType"
+                            + "|StringConcatFactory|TypeDescriptor",
+                    NONE),
+            new Rule("java.lang.(runtime|constant)", ALL, NONE),
+            new Rule("java.lang", "Enum.EnumDesc", NONE));
+
+    /** Each pattern must match a whole name. A nested type is named as in {@code Map.Entry}. */
+    private record Rule(Pattern packages, Pattern types, Pattern members) {
+        Rule(String packages, String types, String members) {
+            this(Pattern.compile(packages), Pattern.compile(types), Pattern.compile(members));
+        }
+
+        boolean has(Class<?> type) {
+            String name = type.getName().substring(type.getName().lastIndexOf('.') + 1);
+            return packages.matcher(type.getPackageName()).matches()
+                    && types.matcher(name.replace('$', '.')).matches();
+        }
+    }
+
+    private AllowList() {}
+
+    /** Whether a node may name this type, for example as that of a variable. */
+    static boolean has(Class<?> type) {
+        return isLibraryException(type) || ruleFor(type).isPresent();
+    }
+
+    /** Whether a node may use a field, a method or a constructor ({@code <init>}) that this type declares. */
+    static boolean has(Class<?> type, String member) {
+        return isLibraryException(type)
+                || ruleFor(type)
+                        .filter(rule -> rule.members().matcher(member).matches())
+                        .isPresent();
+    }
+
+    /** Whether a member can tell what is in a file. All nodes of a cluster see the same files. */
+    static boolean mayReadFiles(Class<?> type, String member, String descriptor) {
+        String signature = type.getName() + "." + member + descriptor;
+        return ABOUT_FILES.matcher(signature).find()
+                && !WRITES_A_LOG.matcher(signature).lookingAt();
+    }
+
+    private static boolean isLibraryException(Class<?> type) {
+        return Throwable.class.isAssignableFrom(type) && type.getName().matches("(java|tools\\.jackson)\\..*");
+    }
+
+    private static Optional<Rule> ruleFor(Class<?> type) {
+        if (EXCLUDED.matcher(type.getName()).matches()) {
+            return Optional.empty();
+        }
+        return RULES.stream().filter(rule -> rule.has(type)).findFirst();
+    }
+}
