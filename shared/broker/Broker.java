@@ -65,6 +65,8 @@ public final class Broker {
             requireFlagsToSuitDirectory(options);
             TestHook.installIfRequested(options.nodeId);
             start(options, decorate);
+            System.out.println(options.nodeId + " is ready at " + options.url());
+            RaftBroker.endFounding(options.directory());
         } catch (IOException e) {
             fail(e);
         } catch (RuntimeException e) {
@@ -72,16 +74,16 @@ public final class Broker {
             e.printStackTrace();
             Runtime.getRuntime().halt(EXIT_FAILED);
         }
-        System.out.println(options.nodeId + " is ready at " + options.url());
     }
 
     /**
      * A broker that has lost its directory looks just like a new one, so only the operator can say that it is to found
      * a cluster. Refusing that flag on a used directory keeps it out of the command that restarts the broker.
+     * Until the ready line, the operator cannot tell whether a founder has used its directory, so it may have the flag.
      */
     private static void requireFlagsToSuitDirectory(Options options) throws IOException {
         boolean hasData = RaftBroker.hasData(options.directory());
-        if (hasData && options.newCluster) {
+        if (hasData && options.newCluster && !RaftBroker.isFounding(options.directory())) {
             throw new FatalException("The data directory " + options.directory() + " already belongs to a cluster."
                     + " To restart this broker, leave out --new-cluster. To found a cluster, use an empty --data-dir.");
         }
@@ -138,7 +140,7 @@ public final class Broker {
 
         var membership = new Membership(gossipSocket, options.url(), options.kafkaAddress(), options.profile);
         BrokerCore core = decorate.apply(RaftBroker.start(options.coreConfig(), membership, Broker::fail));
-        membership.join(seeds(options, core), () -> core.status().self());
+        membership.join(seeds(options, core), () -> core.status().self(), Broker::fail);
         if (!options.otherSeeds().isEmpty() && core.knownRaftAddresses().isEmpty()) {
             LoggerFactory.getLogger(Broker.class)
                     .info(
@@ -154,11 +156,16 @@ public final class Broker {
     }
 
     /** A restarted broker also contacts the brokers that it remembers. The first of a cluster has no other seeds. */
-    private static List<String> seeds(Options options, BrokerCore core) {
+    private static List<String> seeds(Options options, BrokerCore core) throws FatalException {
         var seeds = new ArrayList<>(options.otherSeeds());
         for (String raftAddress : core.knownRaftAddresses()) {
             String[] hostAndPort = raftAddress.split(":");
             seeds.add(hostAndPort[0] + ":" + (Integer.parseInt(hostAndPort[1]) - Options.RAFT_PORT_OFFSET));
+        }
+        if (seeds.isEmpty()) {
+            throw new FatalException(
+                    "The broker in " + options.directory() + " was stopped while it joined its cluster,"
+                            + " and knows no other broker yet. Start it with --seeds again.");
         }
         return seeds;
     }

@@ -44,7 +44,7 @@ final class CoreCluster implements AutoCloseable {
     private final Path root;
     private final Map<String, BrokerCore> running = new ConcurrentHashMap<>();
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
-    private volatile List<LiveMembers.Member> frozenMembers = List.of();
+    private volatile Optional<List<LiveMembers.Member>> frozenMembers = Optional.empty();
 
     CoreCluster(Path root) {
         this.root = root;
@@ -99,19 +99,20 @@ final class CoreCluster implements AutoCloseable {
 
     /** From now on, stopped brokers still count as alive, so no replica moves. */
     void freezeFailureDetector() {
-        frozenMembers = liveMembers();
+        freezeFailureDetector(liveMembers());
+    }
+
+    void freezeFailureDetector(List<LiveMembers.Member> alive) {
+        frozenMembers = Optional.of(alive);
     }
 
     void thawFailureDetector() {
-        frozenMembers = List.of();
+        frozenMembers = Optional.empty();
     }
 
     private List<LiveMembers.Member> liveMembers() {
-        List<LiveMembers.Member> frozen = frozenMembers;
-        if (!frozen.isEmpty()) {
-            return frozen;
-        }
-        return running.values().stream().map(broker -> broker.status().self()).toList();
+        return frozenMembers.orElseGet(() ->
+                running.values().stream().map(broker -> broker.status().self()).toList());
     }
 
     void stop(String nodeId) {
@@ -131,7 +132,7 @@ final class CoreCluster implements AutoCloseable {
                     return request.sendTo(broker);
                 } catch (BrokerException e) {
                     boolean isTemporary = switch (e.kind()) {
-                        case NOT_LEADER, UNAVAILABLE, OUTCOME_UNKNOWN -> true;
+                        case NOT_LEADER, UNAVAILABLE, OUTCOME_UNKNOWN, DELETION_PENDING -> true;
                         default -> false;
                     };
                     if (!isTemporary || deadline.hasPassed()) {

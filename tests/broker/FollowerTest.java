@@ -37,6 +37,7 @@ import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,6 +182,27 @@ class FollowerTest {
         var third = new Peer("n2", "d", "127.0.0.1:" + CoreCluster.freePort());
         leader.replicateMembers(2, both, List.of(leaderPeer, self, third));
         assertTrue(member.hasJoined());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMemberThatRestartsWhileItIsAddedOrRemovedRepliesToACandidate(boolean isAdded) throws Exception {
+        List<Peer> alone = List.of(leaderPeer);
+        leader.replicateMembers(0, isAdded ? alone : members, isAdded ? members : alone);
+        stop();
+        launch();
+
+        Deadline.after(CoreCluster.PATIENCE).poll(this::repliesToCandidate);
+        assertEquals(3, leader.requestVote(3).getTerm());
+    }
+
+    private boolean repliesToCandidate() {
+        try {
+            leader.requestVote(2);
+            return true;
+        } catch (StatusRuntimeException notRunning) {
+            return false;
+        }
     }
 
     @Test

@@ -1,10 +1,13 @@
 package broker;
 
+import static broker.KafkaFixture.assertFails;
 import static broker.KafkaFixture.await;
 import static broker.KafkaFixture.awaitSharing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static testing.Texts.assertContains;
 
 import broker.check.LocalCluster;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,14 +25,18 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseBroker;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 import testing.RealTime;
 
 /** Kafka clients carry on when a broker is killed. */
@@ -94,6 +102,48 @@ class KafkaFailoverTest {
                         () -> !survivors.getFirst().client().isHealthy());
                 assertThrows(IOException.class, () -> metadata(wire));
             }
+        }
+    }
+
+    @Test
+    @FullRun
+    void aDeletionThatWaitsForADeadBrokerHarmsNoOtherTopic() throws Exception {
+        try (var cluster = LocalCluster.start(KafkaFixture.PROGRAM, folder, 3);
+                var kafka = new KafkaFixture(cluster.bootstrapServers())) {
+            var single = List.of(new NewTopic("single", 3, (short) 1)); // one partition on each broker
+            kafka.admin.createTopics(single).all().get();
+            int controller = kafka.admin.describeCluster().controller().get().id();
+            var dead = cluster.broker((controller + 1) % 3);
+            dead.kill();
+
+            var delete = new DeleteTopicsRequestData()
+                    .setTopicNames(List.of("single"))
+                    .setTimeoutMs(100);
+            try (var wire = new KafkaWire(
+                    "127.0.0.1:" + cluster.broker(controller).ports().kafka())) {
+                assertEquals(Errors.REQUEST_TIMED_OUT, wire.errorOf(delete, 5));
+                assertEquals(Errors.REQUEST_TIMED_OUT, wire.errorOf(delete, 5), "a second deletion waits too");
+            }
+            var refusal = assertThrows(
+                    ExecutionException.class, kafka.admin.createTopics(single).all()::get);
+            assertInstanceOf(TopicExistsException.class, refusal.getCause());
+            assertContains(refusal.getMessage(), "is marked for deletion", dead.id());
+
+            var producer = kafka.producer("max.block.ms=10000");
+            assertFails(Errors.REQUEST_TIMED_OUT, producer.send(new ProducerRecord<>("single", "lost")));
+            for (String other : List.of("a", "z")) {
+                assertEquals(
+                        0,
+                        producer.send(new ProducerRecord<>(other, "tea")).get().offset());
+            }
+
+            try (var wire = new KafkaWire(
+                    "127.0.0.1:" + cluster.broker(controller).ports().kafka())) {
+                wire.send(delete.setTimeoutMs((int) KafkaFixture.PATIENCE.toMillis()), 5);
+                cluster.restart(dead);
+                assertEquals(Set.of(Errors.NONE), wire.receive().errorCounts().keySet());
+            }
+            kafka.admin.createTopics(single).all().get();
         }
     }
 

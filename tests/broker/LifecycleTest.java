@@ -119,6 +119,25 @@ class LifecycleTest {
     }
 
     @Test
+    @FullRun
+    void aSeedOfAnotherClusterIsAnError() throws Exception {
+        try (var other = new TestBroker(folder, "other");
+                var empty = new TestBroker(folder, "empty")) {
+            other.found();
+            broker.found().awaitHealthy().kill();
+            other.awaitHealthy();
+
+            broker.launch(other.asSeed()).awaitHealthy();
+            String error = "ERROR The seed 127.0.0.1:" + other.clusterPort + " belongs to another cluster";
+            broker.await("the error", () -> broker.stderr().contains(error));
+
+            assertEquals(1, empty.launch(broker.asSeed(), other.asSeed()).awaitExit());
+            assertContains(empty.stderr(), "error: The seeds belong to different clusters");
+            assertFalse(Files.exists(empty.dataDirectory.resolve("broker.json")));
+        }
+    }
+
+    @Test
     void aHeapBelowTheMinimumIsRefused() throws Exception {
         broker.heapMegabytes = 200;
         assertRefusesToStart(broker.found(), "The heap has 200 MB, but a broker needs 256");

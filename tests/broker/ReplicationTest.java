@@ -288,7 +288,8 @@ class ReplicationTest {
             other.deleteTopic("events");
             var unfinished = assertThrows(BrokerException.class, () -> other.awaitDeletion("events", Duration.ZERO));
             assertContains(unfinished.getMessage(), "[" + holder + "]");
-            assertTrue(isUnavailable(other, broker -> broker.createTopic("events", settings)));
+            var refusal = assertThrows(BrokerException.class, () -> other.createTopic("events", settings));
+            assertEquals(Kind.DELETION_PENDING, refusal.kind());
 
             cluster.start(holder);
             other.awaitDeletion("events", CoreCluster.PATIENCE);

@@ -30,10 +30,17 @@ public interface BrokerCore extends AutoCloseable {
     /** Changes a topic's retention, or adds partitions. After a concurrent change, it calls {@code change} again. */
     void alterTopic(String name, UnaryOperator<TopicSettings> change) throws BrokerException;
 
-    /** Deletes a topic and its committed offsets. Each broker deletes its replicas as soon as it learns of that. */
+    /**
+     * Deletes a topic and its committed offsets. Each broker deletes its replicas as soon as it learns of that. While the
+     * deletion is pending, another call changes nothing.
+     */
     void deleteTopic(String name) throws BrokerException;
 
-    /** Waits until no partition of a deleted topic has a majority of its replicas left. Only then is the name free. */
+    /**
+     * Waits until no partition of a deleted topic has a majority of its replicas left. Only then is the name free.
+     *
+     * @throws BrokerException of kind {@code DELETION_PENDING} if that takes longer than {@code wait}
+     */
     void awaitDeletion(String name, Duration wait) throws BrokerException;
 
     /**

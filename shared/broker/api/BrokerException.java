@@ -18,6 +18,8 @@ public final class BrokerException extends Exception {
         NOT_FOUND,
         /** The topic exists with other settings. */
         TOPIC_CONFLICT,
+        /** The topic is marked for deletion, and its name is not free yet. */
+        DELETION_PENDING,
         /** The sequence number is out of order, too old to retry, or was used for other records. */
         SEQUENCE_CONFLICT,
         /** The producer has since used a higher epoch. */

@@ -18,6 +18,6 @@ public interface LiveMembers {
      */
     record Member(String nodeId, String raftAddress, Optional<String> clusterId, long storedBytes) {}
 
-    /** Returns the brokers that seem to be alive, with or without this one. Must not block. */
+    /** Returns the live brokers that are in this one's cluster or join it, with or without this one. Must not block. */
     List<Member> get();
 }

@@ -28,6 +28,9 @@ import org.slf4j.LoggerFactory;
  *       one would split the brokers into two clusters whenever the seed is down.
  *   <li>A used data directory: resume. Raft knows the other brokers, so seeds and the order of restarts do not matter.
  * </ul>
+ *
+ * <p>A crash can interrupt the first two. A founder gossips only after it has bound its directory, so until then it can
+ * start over. A joiner is known to the cluster from its first request on, so it stores its identity before that.
  */
 final class Bootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
@@ -59,6 +62,7 @@ final class Bootstrap {
         if (predecessorsPeer != null) {
             throw claimed("To rejoin it, replace --new-cluster with --seeds and another broker's cluster port.");
         }
+        directory.beginFounding();
         UUID clusterId = UUID.randomUUID();
         cluster.setId(clusterId);
         raft.open(clusterId, List.of(cluster.self()));
@@ -112,6 +116,7 @@ final class Bootstrap {
                 continue;
             }
             UUID clusterId = UUID.fromString(member.clusterId().get());
+            directory.beginJoining(clusterId);
             Optional<Outcome> outcome =
                     cluster.submitAt(member.raftAddress(), clusterId, new Command.Register(cluster.self()));
             if (outcome.isPresent() && isAdmitted(outcome.get())) {

@@ -239,9 +239,7 @@ final class Cluster {
     Map<String, Long> liveLoad() {
         var load = new HashMap<String, Long>();
         for (LiveMembers.Member member : members.get()) {
-            if (member.clusterId().isEmpty() || member.clusterId().equals(id().map(UUID::toString))) {
-                load.put(member.nodeId(), member.storedBytes());
-            }
+            load.put(member.nodeId(), member.storedBytes());
         }
         load.put(self.nodeId(), storedBytes());
         return load;

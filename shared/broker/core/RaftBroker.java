@@ -79,10 +79,24 @@ public final class RaftBroker implements BrokerCore {
         return new RaftBroker(lifecycle);
     }
 
-    /** Returns whether a broker has completed its first start in this directory. It changes nothing there. */
+    /** Returns whether the directory belongs to a cluster. It changes nothing there. */
     public static boolean hasData(Path dataDirectory) throws FatalException {
         try {
             return DataDirectory.hasData(dataDirectory);
+        } catch (IOException e) {
+            throw Disk.explain(dataDirectory, e);
+        }
+    }
+
+    /** Returns whether a broker began to found a cluster in this directory, and has never reported that it is ready. */
+    public static boolean isFounding(Path dataDirectory) {
+        return DataDirectory.isFounding(dataDirectory);
+    }
+
+    /** Call this after a broker has reported that it is ready. */
+    public static void endFounding(Path dataDirectory) throws FatalException {
+        try {
+            DataDirectory.endFounding(dataDirectory);
         } catch (IOException e) {
             throw Disk.explain(dataDirectory, e);
         }

@@ -24,9 +24,6 @@ import java.util.stream.Stream;
 final class Topics {
     private static final Duration FIRST_ELECTION_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Closing a replica takes up to a second. */
-    private static final Duration NAME_TIMEOUT = Duration.ofSeconds(2);
-
     private final Cluster cluster;
     private final Lock placing = new ReentrantLock();
 
@@ -38,12 +35,12 @@ final class Topics {
         Require.that(!name.equals(ClusterMetadata.METADATA.topic()), "The topic name " + name + " is reserved.");
         validate(settings);
         if (cluster.freshMetadata().topic(name).isEmpty()) {
+            awaitDeletion(name, Duration.ZERO);
             cluster.requireDiskSpace(settings.partitions());
         }
-        awaitFreeName(name, NAME_TIMEOUT);
         Outcome outcome = place(name, settings, replicas -> new Command.CreateTopic(name, settings, replicas));
         if (outcome == Outcome.TRY_AGAIN) {
-            throw new BrokerException(Kind.UNAVAILABLE, stillDeleting(name));
+            throw deletionPending(name);
         }
         if (outcome == Outcome.CONFLICT) {
             TopicSettings existing = settingsIn(cluster.metadata(), name);
@@ -83,33 +80,35 @@ final class Topics {
 
     void delete(String name) throws BrokerException {
         ClusterMetadata metadata = cluster.freshMetadata();
-        settingsIn(metadata, name);
+        if (metadata.topic(name).isEmpty()) {
+            if (metadata.deleting().containsKey(name)) {
+                return;
+            }
+            throw noSuchTopic(name);
+        }
         cluster.submit(new Command.BeginDeletion(name, metadata.incarnation(name)));
         // Followers learn of a commit with the next entry. Until then they would go on serving the topic.
         cluster.submit(new Command.Barrier());
     }
 
     void awaitDeletion(String name, Duration wait) throws BrokerException {
-        boolean isFree = awaitFreeName(name, wait);
-        if (!isFree) {
-            throw new BrokerException(Kind.OUTCOME_UNKNOWN, stillDeleting(name));
+        BooleanSupplier isFree = () -> !cluster.metadata().deleting().containsKey(name);
+        Deadline.after(wait).poll(isFree);
+        if (!isFree.getAsBoolean()) {
+            throw deletionPending(name);
         }
     }
 
-    private boolean awaitFreeName(String name, Duration wait) {
-        BooleanSupplier isFree = () -> !cluster.metadata().deleting().containsKey(name);
-        Deadline.after(wait).poll(isFree);
-        return isFree.getAsBoolean();
-    }
-
-    private String stillDeleting(String name) {
+    private BrokerException deletionPending(String name) {
         List<String> awaited = Stream.ofNullable(cluster.metadata().deleting().get(name))
                 .flatMap(deletion -> deletion.awaited().stream())
                 .map(Peer::nodeId)
                 .sorted()
                 .toList();
-        return "Topic " + name + " is being deleted, and its name is not free until more of " + awaited
-                + " have deleted their replicas. Start or replace those that are down.";
+        return new BrokerException(
+                Kind.DELETION_PENDING,
+                "Topic " + name + " is marked for deletion, and its name is not free until more of " + awaited
+                        + " have deleted their replicas. Start or replace those that are down.");
     }
 
     /** Asks the other brokers only before it refuses. */
@@ -126,8 +125,11 @@ final class Topics {
     }
 
     static TopicSettings settingsIn(ClusterMetadata metadata, String name) throws BrokerException {
-        return metadata.topic(name)
-                .orElseThrow(() -> new BrokerException(Kind.NOT_FOUND, "There is no topic " + name + "."));
+        return metadata.topic(name).orElseThrow(() -> noSuchTopic(name));
+    }
+
+    private static BrokerException noSuchTopic(String name) {
+        return new BrokerException(Kind.NOT_FOUND, "There is no topic " + name + ".");
     }
 
     private static void validate(TopicSettings settings) throws BrokerException {

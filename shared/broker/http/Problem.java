@@ -60,7 +60,7 @@ final class Problem extends RuntimeException {
                 new Problem(409, "conflict", detail);
             case OFFSET_OUT_OF_RANGE -> new Problem(410, "offset-expired", detail);
             case NOT_LEADER -> unavailable("The leader has changed. " + detail + " Retry.");
-            case UNAVAILABLE -> unavailable(detail);
+            case UNAVAILABLE, DELETION_PENDING -> unavailable(detail);
             case OUTCOME_UNKNOWN -> timeout(detail).thatMayHaveHappened();
             case TOO_MANY_PRODUCERS -> new Problem(429, "too-many-requests", detail);
             case DISK_FULL -> new Problem(507, "disk-full", detail);

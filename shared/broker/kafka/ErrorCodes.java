@@ -21,7 +21,7 @@ final class ErrorCodes {
         return switch (failure.kind()) {
             case NOT_LEADER, UNAVAILABLE -> Errors.NOT_LEADER_OR_FOLLOWER;
             case OUTCOME_UNKNOWN -> Errors.REQUEST_TIMED_OUT;
-            case NOT_FOUND -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            case NOT_FOUND, DELETION_PENDING -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case SEQUENCE_CONFLICT -> Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
             case STALE_EPOCH -> Errors.INVALID_PRODUCER_EPOCH;
             case OFFSET_OUT_OF_RANGE -> Errors.OFFSET_OUT_OF_RANGE;
@@ -74,7 +74,7 @@ final class ErrorCodes {
 
     private static Errors ofTopic(BrokerException failure) {
         return switch (failure.kind()) {
-            case TOPIC_CONFLICT -> Errors.TOPIC_ALREADY_EXISTS;
+            case TOPIC_CONFLICT, DELETION_PENDING -> Errors.TOPIC_ALREADY_EXISTS;
             case NOT_FOUND -> Errors.UNKNOWN_TOPIC_OR_PARTITION;
             case INVALID -> Errors.POLICY_VIOLATION;
             case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;

@@ -40,6 +40,7 @@ final class Limits {
     static final Duration MAX_SESSION_TIMEOUT = Duration.ofMinutes(30);
     static final Duration MAX_REBALANCE_TIMEOUT = Duration.ofMinutes(30);
     static final Duration MAX_FETCH_WAIT = Duration.ofSeconds(30);
+    static final Duration MAX_DELETION_WAIT = Duration.ofMinutes(10);
     static final Duration IDLE_TIMEOUT = Duration.ofMinutes(10);
 
     /** For receiving the rest of a request, and for sending a reply. */

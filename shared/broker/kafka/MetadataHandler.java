@@ -111,37 +111,40 @@ final class MetadataHandler {
         return reply;
     }
 
-    /** Stops asking the cluster after one timeout, because each unknown topic would take as long again. */
+    /** Each topic gets its own result, unless the cluster has timed out: each unknown topic would take as long again. */
     private Map<String, Errors> lookUp(MetadataRequest request) {
         var topics = new LinkedHashMap<String, Errors>();
-        Errors last = Errors.NONE;
+        request.topics().forEach(name -> topics.put(name, Errors.LEADER_NOT_AVAILABLE));
         for (String name : request.topics()) {
-            if (last != Errors.LEADER_NOT_AVAILABLE) {
-                last = findOrCreate(name, request.allowAutoTopicCreation());
+            try {
+                topics.put(name, findOrCreate(name, request.allowAutoTopicCreation()));
+            } catch (BrokerException timedOut) {
+                break;
             }
-            topics.put(name, last);
         }
         return topics;
     }
 
-    private Errors findOrCreate(String name, boolean mayCreate) {
+    /** @throws BrokerException if the failure is the cluster's, and not this topic's */
+    private Errors findOrCreate(String name, boolean mayCreate) throws BrokerException {
         if (!Names.isValid(name)) {
             return Errors.INVALID_TOPIC_EXCEPTION;
         }
+        if (core.topic(name).isPresent()) {
+            return Errors.NONE;
+        }
+        if (!mayCreate) {
+            return Errors.UNKNOWN_TOPIC_OR_PARTITION;
+        }
         try {
-            if (core.topic(name).isPresent()) {
-                return Errors.NONE;
-            }
-            if (!mayCreate) {
-                return Errors.UNKNOWN_TOPIC_OR_PARTITION;
-            }
             core.createTopic(name, TopicSettings.DEFAULT);
             return Errors.NONE;
         } catch (BrokerException e) {
             return switch (e.kind()) {
+                case UNAVAILABLE, OUTCOME_UNKNOWN -> throw e;
                 case INVALID -> Errors.POLICY_VIOLATION;
                 case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
-                default -> Errors.LEADER_NOT_AVAILABLE;
+                default -> Errors.LEADER_NOT_AVAILABLE; // The client asks again.
             };
         }
     }

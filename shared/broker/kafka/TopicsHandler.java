@@ -29,14 +29,20 @@ import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicRe
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/** Creates and deletes topics, and adds partitions to them. */
+/**
+ * Creates and deletes topics, and adds partitions to them.
+ *
+ * <p>A pending deletion gets the replies of Kafka's ZooKeeper-based controller, which also waits for replicas. The KRaft
+ * controller has no such state.
+ */
 final class TopicsHandler {
     private static final int USE_DEFAULT = -1;
 
-    /** Half of the time for which Kafka's admin client waits for a reply. */
-    private static final Duration DELETION_TIMEOUT = Duration.ofSeconds(15);
+    /** Kafka's admin client disconnects when its timeout ends, and would miss the reply that names the awaited brokers. */
+    private static final int PERCENT_OF_TIMEOUT = 95;
 
     private final BrokerCore core;
 
@@ -66,6 +72,7 @@ final class TopicsHandler {
         }
         boolean isNew = !exists(name);
         if (isNew) {
+            core.awaitDeletion(name, Duration.ZERO);
             requireRoomFor(settings.partitions());
         }
         if (isNew && !isDryRun) {
@@ -89,12 +96,14 @@ final class TopicsHandler {
     }
 
     DeleteTopicsResponseData delete(DeleteTopicsRequestData request) {
+        long timeoutMillis = Math.clamp(request.timeoutMs(), 0, Limits.MAX_DELETION_WAIT.toMillis());
+        Duration wait = Duration.ofMillis(timeoutMillis * PERCENT_OF_TIMEOUT / 100);
+        long deadlineNanos = System.nanoTime() + wait.toNanos();
         // Begin all deletions first, so that the brokers close the replicas side by side.
         var begun = new LinkedHashMap<String, ApiError>();
         for (String name : request.topicNames()) {
             begun.computeIfAbsent(name, _ -> ErrorCodes.attempt(() -> core.deleteTopic(name)));
         }
-        long deadlineNanos = System.nanoTime() + DELETION_TIMEOUT.toNanos();
         var reply = new DeleteTopicsResponseData();
         ErrorCodes.attemptEach(
                 begun.keySet(),
@@ -108,7 +117,12 @@ final class TopicsHandler {
     }
 
     private ApiError awaitDeletion(String name, long deadlineNanos) {
-        return ErrorCodes.attempt(() -> core.awaitDeletion(name, Duration.ofNanos(deadlineNanos - System.nanoTime())));
+        try {
+            core.awaitDeletion(name, Duration.ofNanos(deadlineNanos - System.nanoTime()));
+            return ApiError.NONE;
+        } catch (BrokerException stillPending) {
+            return new ApiError(Errors.REQUEST_TIMED_OUT, stillPending.getMessage());
+        }
     }
 
     CreatePartitionsResponseData addPartitions(CreatePartitionsRequestData request) {

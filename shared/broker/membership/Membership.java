@@ -1,5 +1,6 @@
 package broker.membership;
 
+import broker.api.FatalException;
 import broker.api.LiveMembers;
 import broker.api.LiveMembers.Member;
 import io.scalecube.cluster.Cluster;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -29,6 +31,9 @@ import reactor.core.publisher.Mono;
  * <p>Each broker pings one peer per probe interval. If neither it nor the peers that it asks for help get a reply, it
  * gossips a suspicion. A suspect that does not object in time is declared dead. That can be wrong, so nothing that
  * protects data depends on it.
+ *
+ * <p>The cluster's id is ScaleCube's <i>namespace</i>, so a broker ignores all gossip about the members of another
+ * cluster. A broker without data first learns that id from its {@link Seeds}.
  */
 public final class Membership implements LiveMembers, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
@@ -47,7 +52,7 @@ public final class Membership implements LiveMembers, AutoCloseable {
     /** By node id. A broker that was wrongly declared dead may still lead a partition. */
     private final Map<String, Peer> lastKnown = new HashMap<>();
 
-    private volatile Cluster cluster;
+    private volatile Cluster cluster; // null until this broker knows its cluster
     private volatile Peer self;
     private volatile long reportedLoad;
 
@@ -58,11 +63,26 @@ public final class Membership implements LiveMembers, AutoCloseable {
         this.profile = profile;
     }
 
-    /** Starts to gossip what {@code state} returns. Does not wait for the seeds, which may not be running yet. */
-    public void join(List<String> seeds, Supplier<Member> state) {
+    /**
+     * Starts to gossip what {@code state} returns. Does not wait for the seeds, which may not be running yet.
+     *
+     * @param onFatal called if this broker has no cluster, and its seeds belong to different ones
+     */
+    public void join(List<String> addresses, Supplier<Member> state, Consumer<FatalException> onFatal) {
         reportedLoad = state.get().storedBytes();
         self = describe(state.get());
-        ClusterImpl swim = configure(seeds);
+        var seeds = new Seeds(addresses, transport, clusterId -> gossip(addresses, clusterId, state), onFatal);
+        transport.listen().subscribe(seeds::receive);
+        self.member().clusterId().ifPresent(seeds::choose);
+        transport.startReceiving();
+        timers.scheduleWithFixedDelay(seeds::ask, 0, Seeds.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void gossip(List<String> seeds, String clusterId, Supplier<Member> state) {
+        if (timers.isShutdown()) {
+            return;
+        }
+        ClusterImpl swim = configure(seeds, clusterId);
         cluster = swim;
         // Throws if the start has already failed.
         swim.start().toFuture().getNow(swim);
@@ -71,9 +91,10 @@ public final class Membership implements LiveMembers, AutoCloseable {
         every(profile.metadata, () -> publish(describe(state.get())));
     }
 
-    private ClusterImpl configure(List<String> seeds) {
+    private ClusterImpl configure(List<String> seeds, String clusterId) {
         return new ClusterImpl()
                 .membership(config -> config.seedMembers(seeds)
+                        .namespace(clusterId)
                         .syncInterval(millis(profile.sync))
                         .syncTimeout(millis(profile.sync)))
                 .failureDetector(config -> config.pingInterval(millis(profile.probe)))
@@ -85,15 +106,15 @@ public final class Membership implements LiveMembers, AutoCloseable {
                 .handler(unused -> new Listener());
     }
 
-    /** Returns every broker that seems to be alive, whichever cluster it belongs to. */
+    /** Returns the other brokers that seem to be alive, including those that have yet to join. */
     @Override
     public List<Member> get() {
         return others().stream().map(Peer::member).toList();
     }
 
-    /** Returns this broker and the live brokers that do not belong to another cluster, by node id. */
+    /** Returns this broker and the other live brokers, by node id. */
     public List<Peer> peers() {
-        return Stream.concat(Stream.of(self), others().stream().filter(peer -> !isForeign(peer)))
+        return Stream.concat(Stream.of(self), others().stream())
                 .sorted(Comparator.comparing(Peer::nodeId))
                 .toList();
     }
@@ -107,7 +128,7 @@ public final class Membership implements LiveMembers, AutoCloseable {
         if (nodeId.equals(self.nodeId())) {
             return Optional.of(self);
         }
-        return Optional.ofNullable(lastKnown.get(nodeId)).filter(peer -> !isForeign(peer));
+        return Optional.ofNullable(lastKnown.get(nodeId));
     }
 
     public Profile profile() {
@@ -122,6 +143,10 @@ public final class Membership implements LiveMembers, AutoCloseable {
     @Override
     public void close() {
         timers.shutdownNow();
+        if (cluster == null) {
+            transport.stop().block();
+            return;
+        }
         cluster.shutdown();
         if (!others().isEmpty()) {
             cluster.onShutdown()
@@ -130,21 +155,15 @@ public final class Membership implements LiveMembers, AutoCloseable {
         }
     }
 
-    /** Returns one peer per node id. Of two brokers with the same id, the first of this cluster keeps it. */
+    /** Returns one peer per node id. Of two brokers with the same id, the first keeps it. */
     private synchronized List<Peer> others() {
         var byNodeId = new LinkedHashMap<String, Peer>();
         for (Peer peer : alive.values()) {
             if (!peer.nodeId().equals(self.nodeId())) {
-                byNodeId.merge(peer.nodeId(), peer, (first, later) -> isForeign(first) ? later : first);
+                byNodeId.putIfAbsent(peer.nodeId(), peer);
             }
         }
         return List.copyOf(byNodeId.values());
-    }
-
-    private boolean isForeign(Peer peer) {
-        Optional<String> ours = self.member().clusterId();
-        Optional<String> theirs = peer.member().clusterId();
-        return ours.isPresent() && theirs.isPresent() && !ours.equals(theirs);
     }
 
     private Peer describe(Member now) {
@@ -165,17 +184,10 @@ public final class Membership implements LiveMembers, AutoCloseable {
 
     private synchronized void onAlive(String memberId, Peer peer) {
         boolean isNew = !alive.containsKey(memberId);
-        if (isNew && isForeign(peer)) {
-            LOG.warn("{} at {} belongs to another cluster. Check --seeds and --data-dir.", peer.nodeId(), peer.url());
-        } else if (isNew && peer.nodeId().equals(self.nodeId())) {
+        if (isNew && peer.nodeId().equals(self.nodeId())) {
             LOG.warn("The broker at {} is also named {}. Give each its own --node-id.", peer.url(), peer.nodeId());
         } else if (isNew) {
             LOG.info("{} is alive at {}.", peer.nodeId(), peer.url());
-        }
-        if (isForeign(peer)) {
-            // It may have taken the place of one of our brokers. Clients must not be sent there.
-            alive.values().removeIf(peer::sharesAddressWith);
-            lastKnown.values().removeIf(peer::sharesAddressWith);
         }
         alive.put(memberId, peer);
         peers().forEach(live -> lastKnown.put(live.nodeId(), live));

@@ -18,8 +18,4 @@ public record Peer(
     public String nodeId() {
         return member.nodeId();
     }
-
-    boolean sharesAddressWith(Peer other) {
-        return url.equals(other.url) || (kafkaAddress.isPresent() && kafkaAddress.equals(other.kafkaAddress));
-    }
 }

@@ -42,9 +42,13 @@ final class UdpTransport implements Transport {
         return address;
     }
 
+    /** The {@link Seeds} use the transport before ScaleCube starts it. */
+    void startReceiving() {
+        Thread.ofPlatform().name("sc-receive").daemon().start(this::receiveUntilStopped);
+    }
+
     @Override
     public Mono<Transport> start() {
-        Thread.ofPlatform().name("sc-receive").daemon().start(this::receiveUntilStopped);
         return Mono.just(this);
     }
 

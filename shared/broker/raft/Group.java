@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -23,6 +24,7 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.apache.ratis.util.function.CheckedSupplier;
 
@@ -38,6 +40,9 @@ public final class Group {
 
     private static final Method EVICT_CACHE =
             PatchedGrpc.findMethod("org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog", "checkAndEvictCache");
+
+    private static final Method START_AS_PEER =
+            PatchedGrpc.findMethod("org.apache.ratis.server.impl.RaftServerImpl", "startAsPeer", RaftPeerRole.class);
 
     private record Follower(Peer peer, long silentMillis, long matchIndex) {}
 
@@ -84,7 +89,7 @@ public final class Group {
 
     /**
      * Returns whether the change that added this broker is complete. Until then the group is in <i>joint consensus</i>:
-     * every decision also needs a majority of the old members, and after a restart this broker would only wait for them.
+     * every decision also needs a majority of the old members.
      */
     public boolean hasJoined() {
         RaftConfiguration configuration = division.getRaftConf();
@@ -167,6 +172,7 @@ public final class Group {
     /** Forces the acknowledgement mark, frees memory, and lets a group without a leader notice that a member is back. */
     void maintain() throws IOException, ReflectiveOperationException {
         replicaOf(division).forceMark();
+        voteInJointConsensus();
         // Ratis evicts when it starts a new log file. The old file is not yet on disk then, so it would stay cached.
         EVICT_CACHE.invoke(division.getRaftLog());
         if (leader().isEmpty()) {
@@ -176,6 +182,25 @@ public final class Group {
                 }
             }
         }
+    }
+
+    /**
+     * If a member restarts in the middle of the change that adds or removes it, Ratis 3.3.0 lets it vote only after a
+     * leader has called. Between one member and two, no leader can be elected without that vote.
+     */
+    private void voteInJointConsensus() throws ReflectiveOperationException {
+        if (!isWaitingForLeader()) {
+            return;
+        }
+        synchronized (division) { // Ratis holds this lock when a leader's call ends the wait.
+            if (isWaitingForLeader() && containsSelf(division.getRaftConf().getAllPeers())) {
+                START_AS_PEER.invoke(division, RaftPeerRole.FOLLOWER);
+            }
+        }
+    }
+
+    private boolean isWaitingForLeader() {
+        return division.getInfo().getLifeCycleState() == LifeCycle.State.STARTING;
     }
 
     boolean hasLiveFollowerBefore(long index) {

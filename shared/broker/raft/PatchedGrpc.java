@@ -90,9 +90,9 @@ public final class PatchedGrpc implements RpcType {
     }
 
     /** Returns a method that Ratis does not make public. */
-    static Method findMethod(String className, String name) {
+    static Method findMethod(String className, String name, Class<?>... parameters) {
         try {
-            Method method = Class.forName(className).getDeclaredMethod(name);
+            Method method = Class.forName(className).getDeclaredMethod(name, parameters);
             method.setAccessible(true);
             return method;
         } catch (ReflectiveOperationException e) {

@@ -27,7 +27,8 @@ import tools.jackson.databind.json.JsonMapper;
  * <pre>
  * broker.json    the format version, and whose directory this is
  * lock           locked by the running broker
- * joining        exists until the first start has completed
+ * joining        exists until there is a broker.json; once the broker has asked to join a cluster, a draft of that file
+ * founding       exists until the broker that founds a cluster has reported that it is ready
  * groups/UUID/   one Raft group: its log in current/, its checkpoint and segments in sm/
  * marks/UUID     the group's {@link AcknowledgementMark}, which also records that the group exists
  * </pre>
@@ -43,6 +44,7 @@ public final class DataDirectory implements Closeable {
     private static final int OLDEST_FORMAT_VERSION = 1;
     private static final String IDENTITY_FILE = "broker.json";
     private static final String JOINING_FILE = "joining";
+    private static final String FOUNDING_FILE = "founding";
     private static final String GROUPS = "groups";
     private static final String DELETED = ".deleted";
     private static final Pattern GROUP_NAME = Pattern.compile("[0-9a-f-]{36}");
@@ -83,11 +85,39 @@ public final class DataDirectory implements Closeable {
         }
     }
 
-    /** Returns whether a first start has completed here, even if files have been lost since. */
+    /** Returns whether the directory belongs to a cluster, even if files have been lost since. */
     public static boolean hasData(Path path) throws IOException {
         return Files.exists(path.resolve(IDENTITY_FILE))
+                || hasOpenedDraftedGroup(path)
                 || (!Files.exists(path.resolve(JOINING_FILE))
                         && !Disk.list(path.resolve(GROUPS)).isEmpty());
+    }
+
+    /** From the moment that a joining broker has opened the metadata group, the cluster may rely on its log and vote. */
+    private static boolean hasOpenedDraftedGroup(Path path) throws IOException {
+        return readDraft(path)
+                .map(draft -> path.resolve(
+                        AcknowledgementMark.DIRECTORY, draft.clusterId().toString()))
+                .filter(Files::exists)
+                .isPresent();
+    }
+
+    private static Optional<Identity> readDraft(Path path) throws IOException {
+        Path file = path.resolve(JOINING_FILE);
+        return Files.exists(file) && Files.size(file) > 0 ? Optional.of(readIdentity(file)) : Optional.empty();
+    }
+
+    /** Returns whether a broker began to found a cluster here, and has never reported that it is ready. */
+    public static boolean isFounding(Path path) {
+        return Files.exists(path.resolve(FOUNDING_FILE));
+    }
+
+    public void beginFounding() throws IOException {
+        Disk.writeAtomically(root.resolve(FOUNDING_FILE), new byte[0]);
+    }
+
+    public static void endFounding(Path path) throws IOException {
+        Disk.deleteIfExists(path.resolve(FOUNDING_FILE));
     }
 
     /** Opens the directory of a stopped broker as it is, without checking or repairing its groups. */
@@ -96,7 +126,7 @@ public final class DataDirectory implements Closeable {
             throw new FatalException(path + " is not a data directory, because it has no " + IDENTITY_FILE
                     + ". Name a broker's --data-dir, such as data/n0.");
         }
-        Identity identity = readIdentity(path);
+        Identity identity = readIdentity(path.resolve(IDENTITY_FILE));
         var directory = new DataDirectory(path.toRealPath(), identity.nodeId(), identity.raftAddress());
         directory.directoryId = identity.directoryId();
         directory.clusterId = identity.clusterId();
@@ -128,11 +158,17 @@ public final class DataDirectory implements Closeable {
     }
 
     private void load() throws IOException {
-        if (!Files.exists(identityFile())) {
+        if (!hasData(root)) {
             startEmpty();
             return;
         }
-        Identity identity = readIdentity(root);
+        if (!Files.exists(identityFile()) && hasOpenedDraftedGroup(root)) {
+            Disk.rename(joiningFile(), identityFile());
+        }
+        if (!Files.exists(identityFile())) {
+            throw new DamageException(identityFile(), "is missing");
+        }
+        Identity identity = readIdentity(identityFile());
         if (!identity.nodeId().equals(nodeId)) {
             throw new FatalException("The data directory " + root + " belongs to broker " + identity.nodeId()
                     + ", not to " + nodeId + ". Use --node-id " + identity.nodeId() + ", or another --data-dir.");
@@ -148,7 +184,7 @@ public final class DataDirectory implements Closeable {
         if (!Files.isDirectory(metadataGroup)) {
             throw new DamageException(metadataGroup, "is missing");
         }
-        Files.deleteIfExists(joiningFile());
+        Disk.deleteIfExists(joiningFile());
         for (Path group : Disk.list(groups())) {
             if (group.toString().endsWith(DELETED)) {
                 Disk.deleteRecursively(group);
@@ -168,7 +204,7 @@ public final class DataDirectory implements Closeable {
         for (Path group : storedGroups()) {
             CrashRecovery.recoverAndUpgrade(group);
         }
-        writeIdentity(clusterId);
+        writeIdentity(identityFile(), clusterId);
     }
 
     /** Returns the directory of each group that this broker holds, even if the directory has been lost. */
@@ -181,23 +217,26 @@ public final class DataDirectory implements Closeable {
                 .toList();
     }
 
+    /** Erases what no other broker knows of. A cluster may have admitted the draft's id, and assigned replicas to it. */
     private void startEmpty() throws IOException {
-        if (hasData(root)) {
-            throw new DamageException(identityFile(), "is missing");
+        Optional<Identity> draft = readDraft(root);
+        if (draft.isPresent()) {
+            directoryId = draft.get().directoryId();
+        } else {
+            Disk.writeAtomically(joiningFile(), new byte[0]);
         }
-        Disk.writeAtomically(joiningFile(), new byte[0]);
+        endFounding(root);
         Disk.deleteRecursively(marks());
         Disk.deleteRecursively(groups());
         Files.createDirectories(groups());
     }
 
-    private static Identity readIdentity(Path root) throws IOException {
-        Path file = root.resolve(IDENTITY_FILE);
+    private static Identity readIdentity(Path file) throws IOException {
         try {
             JsonNode json = JSON.readTree(Files.readAllBytes(file));
             int format = json.required("format").asInt();
             if (format < OLDEST_FORMAT_VERSION || format > FORMAT_VERSION) {
-                throw new FatalException("The data directory " + root + " has format version " + format
+                throw new FatalException("The data directory " + file.getParent() + " has format version " + format
                         + ", but this broker reads only versions " + OLDEST_FORMAT_VERSION + " to " + FORMAT_VERSION
                         + ". Use the release that wrote it, or another --data-dir.");
             }
@@ -207,17 +246,27 @@ public final class DataDirectory implements Closeable {
         }
     }
 
+    /** Call this before asking a cluster to admit this broker, so that it is the same peer after a crash. */
+    public void beginJoining(UUID cluster) throws IOException {
+        if (!readDraft(root).equals(Optional.of(identityIn(cluster)))) {
+            writeIdentity(joiningFile(), cluster);
+        }
+    }
+
     /** Completes the first start: from now on the directory belongs to this broker and this cluster. */
     public void bindTo(UUID cluster) throws IOException {
         Disk.force(groups());
-        writeIdentity(cluster);
-        Files.delete(joiningFile());
+        writeIdentity(identityFile(), cluster);
+        Disk.deleteIfExists(joiningFile());
         clusterId = cluster;
     }
 
-    private void writeIdentity(UUID cluster) throws IOException {
-        var identity = new Identity(FORMAT_VERSION, cluster, nodeId, directoryId, raftAddress);
-        Disk.writeAtomically(identityFile(), (JSON.writeValueAsString(identity) + "\n").getBytes(UTF_8));
+    private Identity identityIn(UUID cluster) {
+        return new Identity(FORMAT_VERSION, cluster, nodeId, directoryId, raftAddress);
+    }
+
+    private void writeIdentity(Path file, UUID cluster) throws IOException {
+        Disk.writeAtomically(file, (JSON.writeValueAsString(identityIn(cluster)) + "\n").getBytes(UTF_8));
     }
 
     /** Deletes a closed group. It is renamed first, so that a crash cannot leave half a replica behind. */

@@ -46,6 +46,13 @@ public final class Disk {
         force(to.getParent());
     }
 
+    static void deleteIfExists(Path file) throws IOException {
+        boolean existed = Files.deleteIfExists(file);
+        if (existed) {
+            force(file.getParent());
+        }
+    }
+
     /** Returns once the file's content, or the directory's list of names, is on the disk (fsync). */
     public static void force(Path path) throws IOException {
         boolean isDirectory = Files.isDirectory(path);
