@@ -130,7 +130,7 @@ final class TransactionMechanismsTest extends TransactionExperiments {
     void wholeBatchesHideIntermediateWritesEvenWithoutABuffer() {
         String options = "--consistency-models read-committed --time-limit 3 --rate 200 --seeds 2";
         check(variant("6b-retried"), options).failsWith("G1b");
-        check(variant("6b-unbuffered"), options).passes();
+        check(variant("6b-unbuffered"), options).failsWith("diverged").check().omits("G1b");
         check("6b", options + " --nemesis partition --nemesis-interval 1 --strict")
                 .passes();
     }

@@ -68,6 +68,22 @@ class ServicesTest {
     // ---- what all stores have in common ----
 
     @ParameterizedTest
+    @ValueSource(strings = {Kv.LIN, Kv.SEQ})
+    void decimalsAreComparedAsDoubles(String service) {
+        cluster.execute(() -> {
+            node.rpc(service, new Write(json("[2.50]"), json("{\"a\": [1.00, -0.0]}")));
+            node.rpc(service, new Cas(json("[2.5]"), json("{\"a\": [1.0, 0.0]}"), json("0.1")));
+            node.rpc(service, new Cas(json("[25e-1]"), json("0.10000000000000000001"), json("1.0")));
+
+            var integer = new Cas(json("[2.5]"), json("1"), json("2"));
+            assertEquals(
+                    RpcError.PRECONDITION_FAILED,
+                    assertThrows(RpcError.class, () -> node.rpc(service, integer))
+                            .code());
+        });
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {Kv.LIN, Kv.SEQ, Kv.LWW})
     void aKeyThatWasNeverWrittenIsNotThere(String service) {
         var store = fresh(service);

@@ -34,6 +34,11 @@ public interface Audit<A> {
         return official;
     }
 
+    /** Returns the anomalies that the run's consistency models forbid, by the names that {@link #check} gives them. */
+    default List<String> forbiddenByModels(Options options) {
+        return List.of();
+    }
+
     /** Returns the anomalies of a history, given those that the workload's checker has found. */
     default List<Anomaly> check(History<A> history, List<Anomaly> found) {
         return found;

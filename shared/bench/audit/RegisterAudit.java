@@ -4,6 +4,7 @@ import bench.checker.Anomaly;
 import bench.checker.Evidence;
 import bench.checker.PlainJson;
 import bench.checker.Tally;
+import bench.checker.txn.ConsistencyModels;
 import bench.checker.txn.FinalVersions;
 import bench.checker.txn.MicroOp;
 import bench.checker.txn.Txn;
@@ -28,6 +29,15 @@ final class RegisterAudit implements Audit<Txn> {
     @Override
     public Generator<Txn> auditing(Generator<Txn> official, Options options) {
         return new ExtendedGenerator<>(FinalStep.none(), official, new RemainingReads(options), options);
+    }
+
+    @Override
+    public List<String> forbiddenByModels(Options options) {
+        var forbidden = new ArrayList<>(ConsistencyModels.forbiddenBy(options.consistencyModels()));
+        if (forbidden.contains("internal")) {
+            forbidden.addAll(List.of("non-repeatable-read", "internal-nil"));
+        }
+        return forbidden;
     }
 
     @Override

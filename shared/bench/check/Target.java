@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -144,21 +143,14 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         return trials(given).getFirst().task().isPresent();
     }
 
-    /** Options that ask for another model, or for less availability, leave the verdict to the workload's checker. */
+    /** The task judges every run of the stage's workload. An option changes only the rule that it names. */
     private static Trial withTask(Trial trial, Stage stage) {
         Options asked = trial.options();
         List<Options> official = OFFICIAL_OPTIONS.computeIfAbsent(stage, Target::officialOptions);
-        boolean keepsGuarantees = asked.workload().equals(official.getFirst().workload())
-                && asked.consistencyModels().equals(official.getFirst().consistencyModels())
-                && availabilityOf(asked) >= availabilityOf(official.getFirst());
         return stage.task()
-                .filter(_ -> keepsGuarantees)
+                .filter(_ -> asked.workload().equals(official.getFirst().workload()))
                 .map(task -> trial.with(task, !official.contains(asked)))
                 .orElse(trial);
-    }
-
-    private static double availabilityOf(Options options) {
-        return Objects.requireNonNullElse(options.availability(), 0.0);
     }
 
     private static List<Options> officialOptions(Stage stage) {

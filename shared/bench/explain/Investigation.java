@@ -234,7 +234,8 @@ public final class Investigation {
         // A wrong cause is worse than none, and after a stop there is no time to test one.
         boolean isDoubtful =
                 replays.isStopped() || !experiment.map(Experiment::confirms).orElse(true);
-        var tested = diagnose(run, isDoubtful ? finding.withoutCause() : finding, experiment, traced.note());
+        String note = traced.note() + shrunk.failure().trial().options().wire().note();
+        var tested = diagnose(run, isDoubtful ? finding.withoutCause() : finding, experiment, note);
         boolean isUnexplained = tested.finding()
                 .cause()
                 .filter(cause -> cause != Cause.UNCAUGHT_EXCEPTION)

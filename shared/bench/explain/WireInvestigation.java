@@ -29,7 +29,12 @@ public final class WireInvestigation {
                 : Optional.empty();
         var finding = limit.map(MissedLimit::finding).orElseGet(() -> Analyses.of(run));
         var overrun = limit.map(MissedLimit::overrun).orElse(null);
-        var diagnosis = new Diagnosis(run, finding, Optional.empty(), QuotedLines.NONE, "");
+        var diagnosis = new Diagnosis(
+                run,
+                finding,
+                Optional.empty(),
+                QuotedLines.NONE,
+                failure.trial().options().wire().note());
         var explanation =
                 diagnosis.explanation(new Heading(subject, failure.seed(), replay, null, overrun), FieldTable.EMPTY);
         return new Found(explanation, failure.outcome(), trace, failure, Optional.empty());

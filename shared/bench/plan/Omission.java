@@ -12,7 +12,7 @@ public final class Omission {
 
     private Omission() {}
 
-    /** Returns the options with which a request names its own runs. Seeds, limits and faults are not among them. */
+    /** Returns the options with which a request names its own runs. Seeds, limits, rules and faults are not among them. */
     static List<String> namingOptions(PlanRequest request) {
         var naming = new ArrayList<String>();
         if (request.mode() == Mode.EXERCISE) {

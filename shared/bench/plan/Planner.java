@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/** Selects a request's runs from its stage's table. More seeds, faults or limits never remove a run. */
+/** Selects a request's runs from its stage's table. More seeds, faults, rules or limits never remove a run. */
 public final class Planner {
     /** A drawn rate and a drawn time limit have two digits each. */
     private static final double ROUNDING = 1.1;
@@ -70,17 +70,17 @@ public final class Planner {
     /** Further faults add their runs to those of a plain check. */
     private List<RunOptions> optionsToTry() {
         RunOptions given = request.options();
-        return given.isEmpty() || !given.reshaping().isEmpty() ? List.of(given) : List.of(given, RunOptions.NONE);
+        return given.hasOnlyRules() || !given.reshaping().isEmpty() ? List.of(given) : List.of(given, given.rules());
     }
 
     private boolean isPlainMain(Row row, RunOptions given) {
-        return row == plainMain && given.isEmpty();
+        return row == plainMain && given.hasOnlyRules();
     }
 
     private boolean suits(Row row, RunOptions given) {
         Options official = trials(given).getFirst().options();
         return row.count(request.isSimulated()) > 0
-                && (given.isEmpty() || row.kind().takesOptions())
+                && (given.hasOnlyRules() || row.kind().takesOptions())
                 && (row.proof() != Proof.OVERLAP || official.concurrency() <= official.nodeCount());
     }
 
@@ -105,7 +105,8 @@ public final class Planner {
         if (seed < row.firstSeed() || seed >= row.nextSeed()) {
             return false;
         }
-        RunOptions ofRow = row.shape().options(seed, RunOptions.NONE, trials(RunOptions.NONE));
+        RunOptions rules = request.options().rules();
+        RunOptions ofRow = row.shape().options(seed, rules, trials(rules));
         return row.kind() == RunKind.SMALL
                 ? operations(request.options()) <= ROUNDING * operations(ofRow)
                 : ofRow.isSameAs(request.options());
@@ -118,7 +119,8 @@ public final class Planner {
 
     private List<RunSeries> series(Row row, RunOptions given, boolean isMain) {
         List<Trial> official = trials(given);
-        LongFunction<RunOptions> options = seed -> row.shape().options(seed, given, official);
+        RunOptions applied = row.kind().canPass() ? given : given.withoutPartialAvailability();
+        LongFunction<RunOptions> options = seed -> row.shape().options(seed, applied, official);
         return switch (row.kind()) {
             case OFFICIAL -> {
                 List<Long> seeds = seeds(row, given, isMain, official);
@@ -128,8 +130,15 @@ public final class Planner {
                         .toList();
             }
             case STRESS -> {
-                var runs = new StressRuns(request, given, official.getLast());
-                yield List.of(new RunSeries(row, isMain, seeds(row, given, isMain, List.of()), runs::trial, options));
+                // No rule option changes what a stress run proves, but any option changes what its seed draws.
+                RunOptions drawn = given.hasOnlyRules() && !isMain ? RunOptions.NONE : given;
+                var runs = new StressRuns(request, drawn, trials(drawn).getLast());
+                yield List.of(new RunSeries(
+                        row,
+                        isMain,
+                        seeds(row, given, isMain, List.of()),
+                        runs::trial,
+                        seed -> row.shape().options(seed, drawn, official)));
             }
             default -> {
                 LongFunction<Trial> trials =

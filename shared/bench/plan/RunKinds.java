@@ -1,5 +1,6 @@
 package bench.plan;
 
+import static bench.plan.RunKind.DENSE;
 import static bench.plan.RunKind.IDLE;
 import static bench.plan.RunKind.LONG;
 import static bench.plan.RunKind.OFFICIAL;
@@ -11,6 +12,7 @@ import static bench.run.Proof.SAFETY;
 import static bench.run.Proof.SERVICE;
 import static bench.run.Proof.SHORT_RUN;
 
+import bench.run.Arguments;
 import bench.run.Proof;
 import bench.run.Race;
 import bench.run.RunOptions;
@@ -34,6 +36,11 @@ public final class RunKinds {
     private static final int MAX_STRESS_RUNS = 200;
     private static final int STRESS_RUNS_IN_REAL_TIME = 6;
 
+    /** Several consumers of a short log commit at once, and no later commit repairs the result. */
+    private static final String RACING_COMMITS =
+            "--faults contention --commit-interval 50 --concurrency 6n --rate 200 --time-limit 2 --max-writes-per-key"
+                    + " 8";
+
     private RunKinds() {}
 
     /** Returns a stage's rows. Those of one {@link Phase} run in this order. */
@@ -55,6 +62,9 @@ public final class RunKinds {
         stage.tuning().ifPresent(tuning -> rows.addAll(tunedRows(stage, tuning)));
         int usualSeeds = stage.isStressed() ? 3 : MANY_SEEDS;
         rows.add(official(stage.tuning().map(Stage.Tuning::officialSeeds).orElse(usualSeeds)));
+        if (stage.task().isPresent()) {
+            rows.addAll(new WireRuns(stage).rows());
+        }
         stage.stressRuns().ifPresent(_ -> rows.add(stress(stage.stressRuns())));
         return List.copyOf(rows);
     }
@@ -75,6 +85,10 @@ public final class RunKinds {
         rows.add(new Row(IDLE, 102, 2, 0, SHORT_RUN, "--rate 0.5 --time-limit 20 --nemesis="));
         rows.addAll(new BudgetedRuns(tuning.budget(), conditions).rows(official.options()));
         rows.addAll(new ExtremeRuns(conditions, official).rows(ofOverlap));
+        if (official.workload().specificOptions().contains(Arguments.COMMIT_INTERVAL)) {
+            rows.add(new Row(TARGETED, 490, 0, 1, SAFETY, RACING_COMMITS));
+            rows.add(new Row(DENSE, 491, 3, 0, SAFETY, RACING_COMMITS));
+        }
         return rows;
     }
 

@@ -72,6 +72,8 @@ final class OptionLine {
         values.put("--max-txn-length", number(options.maxTxnLength()));
         values.put("--max-writes-per-key", number(options.maxWritesPerKey()));
         values.put(Arguments.DISK_QUOTA, number(options.diskQuotaKib()));
+        values.put(Arguments.WIRE, options.wire().name().toLowerCase(Locale.ROOT));
+        values.put(Arguments.COMMIT_INTERVAL, number(options.commitIntervalMillis()));
         return values;
     }
 

@@ -39,7 +39,7 @@ public final class RunOrigin {
 
     private static Optional<String> line(Run failed, Stage stage) {
         if (failed.trial().task().isEmpty()) {
-            return Optional.empty(); // The user has asked for other guarantees, so the task says nothing about the run.
+            return Optional.empty(); // Another workload or Maelstrom's rules judged the run, not the task.
         }
         Options run = failed.trial().options();
         List<Options> all = stage.runs().stream()
@@ -82,6 +82,9 @@ public final class RunOrigin {
         if (run.maxWritesPerKey() != official.maxWritesPerKey()) {
             differences.add("up to " + Plural.count(run.maxWritesPerKey(), "write") + " per key");
         }
+        if (run.commitIntervalMillis() > 0) {
+            differences.add("commits every " + run.commitIntervalMillis() + " ms");
+        }
         return differences;
     }
 
@@ -104,6 +107,9 @@ public final class RunOrigin {
                 .filter(fault -> fault != Fault.CONTENTION)
                 .sorted()
                 .forEach(fault -> differences.add("the fault " + fault.word()));
+        if (run.wire() == Options.Wire.MAELSTROM) {
+            differences.add("the keys of large JSON objects in another order, as under Maelstrom");
+        }
         return differences;
     }
 }

@@ -3,6 +3,7 @@ package bench.run;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import bench.workload.Options.Topology;
+import bench.workload.Options.Wire;
 import bench.workload.Workloads;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -28,8 +29,12 @@ import sim.fault.Fault;
 
 /** Maelstrom's options, by Maelstrom's names and with Maelstrom's defaults. */
 public final class Arguments {
-    /** An option that Maelstrom does not have. */
     public static final String DISK_QUOTA = "--disk-quota";
+    public static final String WIRE = "--wire";
+    public static final String COMMIT_INTERVAL = "--commit-interval";
+
+    /** The options that Maelstrom does not have, apart from {@code --faults}. */
+    public static final List<String> NOT_IN_MAELSTROM = List.of(DISK_QUOTA, WIRE, COMMIT_INTERVAL);
 
     private static final int MOST_THREADS = 10_000;
     /** Building a parser takes about as long as a tiny run, so all runs share one. Each use resets its values. */
@@ -137,6 +142,22 @@ public final class Arguments {
                             + " processes, the judge measures each data directory five times per second.")
     @Range(least = 1, most = 1_000_000)
     private Integer diskQuotaKib;
+
+    @Option(
+            names = WIRE,
+            paramLabel = "FORM",
+            description = "How messages arrive: `exact`, as they were written, or `maelstrom`, which reorders the keys"
+                    + " of a JSON object with more than eight, and rounds decimals to doubles.",
+            converter = WireName.class)
+    private Wire wire = Wire.EXACT;
+
+    @Option(
+            names = COMMIT_INTERVAL,
+            paramLabel = "MILLIS",
+            description = "Clients of a log commit together at this interval, the oldest offset last, instead of right"
+                    + " after each poll.")
+    @Range(most = 1_000)
+    private int commitIntervalMillis;
 
     /** Those by which a run is judged, even one that somebody else has made. */
     public static final class JudgedBy {
@@ -289,6 +310,8 @@ public final class Arguments {
                 maxTxnLength,
                 maxWritesPerKey,
                 diskQuotaKib,
+                wire,
+                commitIntervalMillis,
                 List.of());
     }
 
@@ -390,6 +413,13 @@ public final class Arguments {
         @Override
         public LatencyDist convert(String name) {
             return named(LatencyDist.values(), name);
+        }
+    }
+
+    private static final class WireName implements ITypeConverter<Wire> {
+        @Override
+        public Wire convert(String name) {
+            return named(Wire.values(), name);
         }
     }
 

@@ -42,10 +42,13 @@ final class Engines {
     /** Returns an engine in real time, to which the caller adds the servers. */
     static Engine realTime(RealTimeLoop loop, Trial trial, long seed, Recorder recorder) {
         Transport transport = TimedTransport.realTime(loop, latency(trial.options()), new Randomness(seed));
-        return withStrictness(new Engine(config(trial, seed, true), loop, transport, recorder), trial);
+        return withSettings(new Engine(config(trial, seed, true), loop, transport, recorder), trial);
     }
 
-    private static Engine withStrictness(Engine engine, Trial trial) {
+    private static Engine withSettings(Engine engine, Trial trial) {
+        if (trial.options().wire() == Options.Wire.MAELSTROM) {
+            engine.network().rewriteJsonAsMaelstrom();
+        }
         if (trial.strictness() == Strictness.OFFICIAL) {
             engine.muting().enable();
         } else {
@@ -58,7 +61,7 @@ final class Engines {
         DiskQuota quota = DiskQuota.ofKib(trial.options().diskQuotaKib());
         engine.createServersWith(id -> new SimulatedServer<Node>(engine, id, nodes, quota));
         engine.superviseWith(Engines::cleanUpAfter);
-        return withStrictness(engine, trial);
+        return withSettings(engine, trial);
     }
 
     private static void cleanUpAfter(Throwable thrown) {

@@ -179,7 +179,7 @@ public final class Opinions {
                 .map(broken -> run.endedAtBrokenRule() ? broken.strict() : broken)
                 .ifPresent(anomalies::addFirst);
         run.unjudgedSteps().ifPresent(remarks::add);
-        Ruling ruling = Ruling.of(anomalies, task, Proof.EVERYTHING, trial.strictness());
+        Ruling ruling = Ruling.of(anomalies, task.map(this::withRequestedModels), Proof.EVERYTHING, trial.strictness());
         anomalies.clear();
         anomalies.addAll(ruling.anomalies());
         remarks.addAll(ruling.notes());
@@ -190,6 +190,11 @@ public final class Opinions {
             noteMalformedReplies();
         }
         return new Opinion(findings, List.copyOf(anomalies), whyVacuous(), List.copyOf(remarks));
+    }
+
+    /** A stronger model than the stage's adds its anomalies to the task's rules, and overrides any permission for them. */
+    private Task withRequestedModels(Task rules) {
+        return rules.forbidding(Audit.of(trial.workload()).forbiddenByModels(trial.options()));
     }
 
     /** Partitions never come between a client and its node, so a task can ask for replies during them. */

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 public record RunOptions(List<Option> options) {
     public static final RunOptions NONE = new RunOptions(List.of());
 
+    private static final String AVAILABILITY = "--availability";
+
     /** @param words as a command line has them: a flag, a name and a value, or both joined by {@code =} */
     public record Option(List<String> words) {
         public String name() {
@@ -18,6 +20,10 @@ public record RunOptions(List<Option> options) {
 
         String value() {
             return words.size() > 1 ? words.getLast() : words.getFirst().replaceFirst("^[^=]*=?", "");
+        }
+
+        private boolean setsRule() {
+            return name().equals(AVAILABILITY) || name().equals("--consistency-models");
         }
 
         private boolean addsFaults() {
@@ -57,10 +63,28 @@ public record RunOptions(List<Option> options) {
                 .findFirst();
     }
 
+    /** Returns those that change only how a run is judged. They hold for every run of a check. */
+    public RunOptions rules() {
+        return new RunOptions(options.stream().filter(Option::setsRule).toList());
+    }
+
+    /** Whether there are no options but {@link #rules}, if any. */
+    public boolean hasOnlyRules() {
+        return options.stream().allMatch(Option::setsRule);
+    }
+
+    /** Returns these for a run that is unlike the official one. A share of successes says nothing there, unless it is all. */
+    public RunOptions withoutPartialAvailability() {
+        boolean isPartial = value(AVAILABILITY)
+                .filter(share -> !share.equals("total") && Double.parseDouble(share) < 1)
+                .isPresent();
+        return isPartial ? with(AVAILABILITY + " 0") : this;
+    }
+
     /** Returns the names of the options that change the run in another way than by adding faults. */
     public List<String> reshaping() {
         return options.stream()
-                .filter(option -> !option.addsFaults())
+                .filter(option -> !option.addsFaults() && !option.setsRule())
                 .map(Option::name)
                 .toList();
     }

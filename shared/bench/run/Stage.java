@@ -1,6 +1,7 @@
 package bench.run;
 
 import bench.task.Task;
+import bench.workload.Options;
 import bench.workload.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -43,8 +44,11 @@ public record Stage(
          */
         public Trial with(List<String> more) {
             var trial = Arguments.trial(arguments, more);
-            boolean isOfficial = more.isEmpty() || trial.options().equals(Arguments.parse(arguments, List.of()));
-            return isOfficial ? trial.with(limits) : trial;
+            if (more.isEmpty()) {
+                return trial.with(limits);
+            }
+            Options official = Arguments.parse(arguments, List.of());
+            return trial.options().judgedAs(official).equals(official) ? trial.with(limits) : trial;
         }
     }
 

@@ -25,6 +25,13 @@ record FaultPasses(SmallestFailure smallest) {
         }
     }
 
+    /** An explanation then mentions reordered keys only if the failure needs them. */
+    void ruleOutRewrittenJson() {
+        if (smallest.options().wire() != Options.Wire.EXACT) {
+            smallest.propose(smallest.trial().with(smallest.options().withExactWire()));
+        }
+    }
+
     void dropKinds() {
         useCurrentStores();
         if (smallest.options().partition()) {

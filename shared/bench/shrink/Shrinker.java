@@ -54,6 +54,7 @@ public final class Shrinker {
         var faults = new FaultPasses(smallest);
         var script = new ScriptPasses(smallest);
         faults.ruleOutStaleReads();
+        faults.ruleOutRewrittenJson();
         size.findSmallRun();
         size.findDelayedRun();
         if (script.recordOperations()) {

@@ -4,6 +4,8 @@ import bench.checker.kafka.KafkaAction;
 import bench.checker.kafka.KafkaAction.Entry;
 import bench.checker.kafka.KafkaAction.Polled;
 import bench.checker.kafka.KafkaAction.Sent;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,16 @@ final class KafkaClient extends Client<KafkaAction> {
         }
     }
 
+    /** The commits of one interval arrive within this fraction of it, and so within one batch of a node. */
+    private static final int COMMIT_SPREAD_DIVISOR = 100;
+
+    private final Duration commitInterval;
     private Map<String, Long> positions = new TreeMap<>();
+
+    /** @param commitInterval is zero for a client that commits right after each poll */
+    KafkaClient(Duration commitInterval) {
+        this.commitInterval = commitInterval;
+    }
 
     @Override
     public boolean changesNothing(KafkaAction action) {
@@ -76,8 +87,20 @@ final class KafkaClient extends Client<KafkaAction> {
             positions.merge(key, last + 1, Math::max);
             if (!polled.isEmpty()) reached.put(key, Math.max(0, last));
         });
-        if (!reached.isEmpty()) ask(server, new CommitOffsets(reached));
+        if (!reached.isEmpty()) {
+            awaitTimeToCommit();
+            ask(server, new CommitOffsets(reached));
+        }
         return new KafkaAction.Poll(new Polled(entries));
+    }
+
+    /** The client that has waited longest commits last, so a lower offset follows a higher one. */
+    private void awaitTimeToCommit() {
+        if (commitInterval.isPositive()) {
+            long elapsedNanos = Duration.between(Instant.EPOCH, now()).toNanos() % commitInterval.toNanos();
+            Duration remaining = commitInterval.minusNanos(elapsedNanos);
+            sleep(remaining.plus(remaining.dividedBy(COMMIT_SPREAD_DIVISOR)));
+        }
     }
 
     /** Polls from the offsets of these messages. That neither commits anything nor moves this client's positions. */

@@ -5,6 +5,7 @@ import bench.checker.kafka.KafkaAction;
 import bench.checker.kafka.KafkaChecker;
 import bench.edn.LogNotation;
 import bench.edn.Notation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,7 @@ public final class KafkaWorkload implements Workload<KafkaAction> {
 
     @Override
     public Client<KafkaAction> client(Options options) {
-        return new KafkaClient();
+        return new KafkaClient(Duration.ofMillis(options.commitIntervalMillis()));
     }
 
     @Override
@@ -75,7 +76,7 @@ public final class KafkaWorkload implements Workload<KafkaAction> {
 
     @Override
     public Set<String> specificOptions() {
-        return Set.of("--key-count", "--max-writes-per-key");
+        return Set.of("--key-count", "--max-writes-per-key", "--commit-interval");
     }
 
     @Override

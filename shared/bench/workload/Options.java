@@ -3,6 +3,7 @@ package bench.workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import sim.fault.Fault;
 
@@ -27,6 +28,8 @@ import sim.fault.Fault;
  * @param maxTxnLength the most micro-operations of a transaction
  * @param maxWritesPerKey after so many writes a key is retired for a new one
  * @param diskQuotaKib how much each node's files may hold; null for no limit
+ * @param wire what the network does to the JSON of a message
+ * @param commitIntervalMillis a log's clients hold their commits until the next multiple of this; 0 for not at all
  * @param nodeNames the names that the user gave to the nodes; empty for n0, n1 and so on
  */
 public record Options(
@@ -48,11 +51,31 @@ public record Options(
         int maxTxnLength,
         int maxWritesPerKey,
         Integer diskQuotaKib,
+        Wire wire,
+        int commitIntervalMillis,
         List<String> nodeNames) {
     public enum LatencyDist {
         CONSTANT,
         UNIFORM,
         EXPONENTIAL
+    }
+
+    /** Whether a message arrives as it was written, or as {@link sim.engine.MaelstromJson} describes. */
+    public enum Wire {
+        EXACT(""),
+        MAELSTROM(" In this run, as under Maelstrom, the keys of a JSON object with more than eight can arrive in"
+                + " another order, and decimals are rounded to doubles.");
+
+        private final String note;
+
+        Wire(String note) {
+            this.note = note;
+        }
+
+        /** Returns what an explanation adds to its last sentence. */
+        public String note() {
+            return note;
+        }
     }
 
     public enum Topology {
@@ -74,95 +97,98 @@ public record Options(
 
     /** Returns the same run with this name for its workload. */
     public Options withWorkload(String name) {
-        return new Options(
-                name,
-                nodeCount,
-                concurrency,
-                rate,
-                timeLimit,
-                latencyMillis,
-                latencyDist,
-                partition,
-                nemesisInterval,
-                faults,
-                nemesisFaults,
-                availability,
-                consistencyModels,
-                topology,
-                keyCount,
-                maxTxnLength,
-                maxWritesPerKey,
-                diskQuotaKib,
-                nodeNames);
+        return changed(draft -> draft.workload = name);
     }
 
     /** Returns the same run with these names for its nodes. */
     public Options withNodeNames(List<String> names) {
-        return new Options(
-                workload,
-                nodeCount,
-                concurrency,
-                rate,
-                timeLimit,
-                latencyMillis,
-                latencyDist,
-                partition,
-                nemesisInterval,
-                faults,
-                nemesisFaults,
-                availability,
-                consistencyModels,
-                topology,
-                keyCount,
-                maxTxnLength,
-                maxWritesPerKey,
-                diskQuotaKib,
-                List.copyOf(names));
+        return changed(draft -> draft.nodeNames = List.copyOf(names));
     }
 
     /** The same run on another scale. */
     public Options scaledTo(int nodeCount, int concurrency, double rate, Duration timeLimit) {
-        return with(nodeCount, concurrency, rate, timeLimit, latencyMillis, latencyDist, partition, faults);
+        return changed(draft -> {
+            draft.nodeCount = nodeCount;
+            draft.concurrency = concurrency;
+            draft.rate = rate;
+            draft.timeLimit = timeLimit;
+        });
     }
 
     /** The same run on another network. */
     public Options delayedBy(double latencyMillis, LatencyDist latencyDist) {
-        return with(nodeCount, concurrency, rate, timeLimit, latencyMillis, latencyDist, partition, faults);
+        return changed(draft -> {
+            draft.latencyMillis = latencyMillis;
+            draft.latencyDist = latencyDist;
+        });
     }
 
     /** The same run with other faults. */
     public Options struckBy(boolean partition, Set<Fault> faults) {
-        return with(nodeCount, concurrency, rate, timeLimit, latencyMillis, latencyDist, partition, faults);
+        return changed(draft -> {
+            draft.partition = partition;
+            draft.faults = faults;
+        });
     }
 
-    private Options with(
-            int nodeCount,
-            int concurrency,
-            double rate,
-            Duration timeLimit,
-            double latencyMillis,
-            LatencyDist latencyDist,
-            boolean partition,
-            Set<Fault> faults) {
-        return new Options(
-                workload,
-                nodeCount,
-                concurrency,
-                rate,
-                timeLimit,
-                latencyMillis,
-                latencyDist,
-                partition,
-                nemesisInterval,
-                faults,
-                nemesisFaults,
-                availability,
-                consistencyModels,
-                topology,
-                keyCount,
-                maxTxnLength,
-                maxWritesPerKey,
-                diskQuotaKib,
-                nodeNames);
+    /** Returns the same run, in which every message arrives as it was written. */
+    public Options withExactWire() {
+        return changed(draft -> draft.wire = Wire.EXACT);
+    }
+
+    /** Returns the same run, judged by the other's availability and consistency models. */
+    public Options judgedAs(Options other) {
+        return changed(draft -> {
+            draft.availability = other.availability;
+            draft.consistencyModels = other.consistencyModels;
+        });
+    }
+
+    private Options changed(Consumer<Draft> change) {
+        var draft = new Draft();
+        change.accept(draft);
+        return draft.build();
+    }
+
+    /** A mutable copy of the components that the methods above change. */
+    private final class Draft {
+        private String workload = workload();
+        private int nodeCount = nodeCount();
+        private int concurrency = concurrency();
+        private double rate = rate();
+        private Duration timeLimit = timeLimit();
+        private double latencyMillis = latencyMillis();
+        private LatencyDist latencyDist = latencyDist();
+        private boolean partition = partition();
+        private Set<Fault> faults = faults();
+        private Double availability = availability();
+        private List<String> consistencyModels = consistencyModels();
+        private Wire wire = wire();
+        private List<String> nodeNames = nodeNames();
+
+        Options build() {
+            return new Options(
+                    workload,
+                    nodeCount,
+                    concurrency,
+                    rate,
+                    timeLimit,
+                    latencyMillis,
+                    latencyDist,
+                    partition,
+                    nemesisInterval,
+                    faults,
+                    nemesisFaults,
+                    availability,
+                    consistencyModels,
+                    topology,
+                    keyCount,
+                    maxTxnLength,
+                    maxWritesPerKey,
+                    diskQuotaKib,
+                    wire,
+                    commitIntervalMillis,
+                    nodeNames);
+        }
     }
 }

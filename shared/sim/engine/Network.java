@@ -37,6 +37,7 @@ public final class Network {
     private final Map<Route, Integer> sentInInstant = new HashMap<>();
 
     private long instantNanos;
+    private boolean rewritesJson;
     private TrafficGrowth growth; // null until it is measured
 
     Network(Engine engine, Transport transport) {
@@ -71,7 +72,15 @@ public final class Network {
         interceptors.remove(interceptor);
     }
 
+    /** Passes every later message on as {@link MaelstromJson} describes. */
+    public void rewriteJsonAsMaelstrom() {
+        rewritesJson = true;
+    }
+
     void send(Envelope unsent, OptionalInt writtenBytes) {
+        if (rewritesJson) {
+            MaelstromJson.rewrite(unsent.message().body());
+        }
         var envelope = new Envelope(unsent.message(), traffic.all());
         traffic.sent(envelope, writtenBytes);
         if (growth != null) {

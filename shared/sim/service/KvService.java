@@ -14,12 +14,12 @@ abstract class KvService implements Service {
         /** @throws RpcError where this does not apply to {@code current}, which is null for a key that is not there */
         void require(JsonNode current) {
             if (current == null && !creates) throw new RpcError(RpcError.KEY_DOES_NOT_EXIST, "key does not exist");
-            if (current != null && !current.equals(from))
+            if (current != null && !Decimals.areEqual(from, current))
                 throw new RpcError(RpcError.PRECONDITION_FAILED, "current value " + current + " is not " + from);
         }
 
         boolean appliesTo(JsonNode current) {
-            return current == null ? creates : current.equals(from);
+            return current == null ? creates : Decimals.areEqual(from, current);
         }
     }
 
@@ -33,7 +33,7 @@ abstract class KvService implements Service {
 
     @Override
     public final Optional<ObjectNode> handle(String client, ObjectNode request) {
-        var key = field(request, "key");
+        var key = key(request);
         try {
             switch (request.path("type").asString("")) {
                 case "read" -> {
@@ -62,8 +62,12 @@ abstract class KvService implements Service {
 
     /** Returns the entry for a request's key, if there is one. */
     static Map<String, JsonNode> entryFor(ObjectNode request, Map<JsonNode, JsonNode> values) {
-        JsonNode key = field(request, "key");
+        JsonNode key = key(request);
         return values.containsKey(key) ? Map.of("values[" + key + "]", values.get(key)) : Map.of();
+    }
+
+    private static JsonNode key(ObjectNode request) {
+        return Decimals.asDoubles(field(request, "key"));
     }
 
     private static JsonNode field(ObjectNode request, String name) {

@@ -42,7 +42,8 @@ public final class SeqKvService extends KvService {
 
     @Override
     void write(String client, JsonNode key, JsonNode value) {
-        if (!value.equals(see(client, key, value::equals))) change(client, key, value);
+        var seen = see(client, key, stored -> Decimals.areEqual(value, stored));
+        if (!Decimals.areEqual(value, seen)) change(client, key, value);
     }
 
     @Override
@@ -58,7 +59,7 @@ public final class SeqKvService extends KvService {
     }
 
     private static boolean changes(Cas cas, JsonNode seen) {
-        return cas.appliesTo(seen) && !cas.to().equals(seen);
+        return cas.appliesTo(seen) && !Decimals.areEqual(cas.to(), seen);
     }
 
     /**

@@ -118,7 +118,7 @@ public final class ExerciseCheck {
     }
 
     /**
-     * Strictness changes a verdict only if an assignment asks for other guarantees than the task. Otherwise it saves
+     * Strictness changes a verdict only if an assignment asks for another workload than the task. Otherwise it saves
      * the rest of a run that has broken a step rule.
      *
      * @param arguments name the node to {@code check}, and are quoted for a shell

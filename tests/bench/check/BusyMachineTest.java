@@ -82,7 +82,7 @@ class BusyMachineTest {
             return outcome;
         }
 
-        /** Its official runs have the seeds 1 to 3, and its small runs 49, 50, 99 and 201 to 206. */
+        /** Its official runs have the seeds 1 to 3, and its small runs 49, 50, 99, 201 to 206 and 480. */
         CheckRequest request() {
             return CheckRequest.of(new Subject(Target.named("3b"), this), List.of())
                     .strict()
@@ -233,18 +233,19 @@ class BusyMachineTest {
     void smallRunsThatLoadCrowdedOutAreMadeLater() {
         String once = BUSY + " / ok";
         var program = new Scripted(
-                Map.of(99L, once, 201L, once, 202L, once, 203L, once, 204L, once, 205L, "late init / ok"), 2);
+                Map.of(99L, once, 201L, once, 202L, once, 203L, once, 204L, once, 205L, "late init / ok", 480L, once),
+                2);
 
         assertEquals("pass", program.check().verdict());
-        assertEquals(3 + 9 + 6, program.made().size());
+        assertEquals(3 + 10 + 7, program.made().size());
     }
 
     @ParameterizedTest
     @CsvSource({"busy machine, vacuous", "late init, vacuous", "phantom, fail"})
     void theRepeatOfASmallRunDecides(String repeat, String verdict) {
         String once = BUSY + " / ok";
-        var program =
-                new Scripted(Map.of(99L, once, 201L, once, 202L, once, 203L, once, 204L, BUSY + " / " + repeat), 2);
+        var program = new Scripted(
+                Map.of(99L, once, 201L, once, 202L, once, 203L, once, 204L, BUSY + " / " + repeat, 480L, once), 2);
 
         CheckSummary summary = program.check();
 

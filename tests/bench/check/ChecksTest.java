@@ -211,7 +211,7 @@ class ChecksTest {
             @Override
             public Optional<Outcome> run(Trial trial, long seed, boolean inspectsNode) {
                 Outcome outcome = outcome(seed, seed == losing ? 'F' : '.');
-                return Optional.of(seed > 300 ? outcome.with(diverged) : outcome);
+                return Optional.of(seed == 301 || seed == 351 ? outcome.with(diverged) : outcome);
             }
 
             @Override

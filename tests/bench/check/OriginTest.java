@@ -84,10 +84,10 @@ class OriginTest {
     }
 
     @Test
-    void theTaskIsNotQuotedForARunWithOtherGuarantees() {
+    void theTaskIsNotQuotedForARunOfAnotherWorkload() {
         assertEquals(
                 Optional.empty(),
-                RunOrigin.line(finding(Anomaly.fails("G0", 1, ""), 1, "6c", "--rate 5 --availability 0")));
+                RunOrigin.line(finding(Anomaly.fails("G0", 1, ""), 1, "6c", "--rate 5 --workload txn-list-append")));
     }
 
     @Test

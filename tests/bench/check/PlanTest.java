@@ -86,11 +86,11 @@ class PlanTest {
         "5b, true, DEFAULT, 245, 3, 0",
         "6b, true, EXERCISE, 237, 6, 0",
         "8b, true, DEFAULT, 49, 0, 200",
-        "8b, false, DEFAULT, 1, 0, 6",
+        "8b, false, DEFAULT, 2, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",
         "3c, true, STRESS, 0, 0, 200",
         "8b, true, EXERCISE, 49, 3, 200",
-        "3c, false, EXERCISE, 9, 1, 0"
+        "3c, false, EXERCISE, 10, 1, 0"
     })
     void runsOfEachKind(String stage, boolean isSimulated, Mode mode, int small, int official, int stress) {
         Plan plan = plan(stage, isSimulated, mode);
@@ -180,6 +180,39 @@ class PlanTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "6b, --consistency-models serializable",
+        "6b, --availability 0.9",
+        "3d, --availability total",
+        "8b, --availability 0.5"
+    })
+    void anOptionThatNamesARuleKeepsTheOtherRulesAndEveryRun(String stage, String option) {
+        CheckRequest plain = request(stage, true);
+        CheckRequest ruled = request(stage, true, option.split(" "));
+        String name = option.split(" ")[0];
+        Set<String> runs = replayOptions(Plan.of(ruled)).stream()
+                .map(line -> line.replaceFirst(" " + name + " \\S+", ""))
+                .collect(Collectors.toSet());
+
+        // Stage 8 tells its official runs from stress runs by any option.
+        replayOptions(Plan.of(plain))
+                .forEach(run -> assertTrue(runs.contains(run.replace(" --node-count 3", "")), run));
+        assertEquals(plain.trials().getFirst().task(), ruled.trials().getFirst().task());
+        assertEquals(
+                plain.trials().getFirst().limits(), ruled.trials().getFirst().limits());
+        assertEquals(Optional.empty(), Omission.note(ruled));
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void nodesAndProgramsGetARunWithReorderedKeys(String stage) {
+        for (boolean isSimulated : stage.equals("1") ? List.of(true) : List.of(true, false)) {
+            assertTrue(replayOptions(plan(stage, isSimulated, Mode.DEFAULT)).stream()
+                    .anyMatch(run -> run.contains("--wire maelstrom")));
+        }
+    }
+
     @Test
     void aFaultDoesNotMakeTheUsualNumberOfSeedsTooFew() {
         assertKeepsRuns(
@@ -187,7 +220,7 @@ class PlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3d, ''", "5b, ''", "6b, ''", "8c, ''", "4, --faults loss"})
+    @CsvSource({"3d, ''", "5b, ''", "6b, ''", "8c, ''", "4, --faults loss", "6b, --availability 0.9"})
     void aReplayIsJudgedAsItsRow(String stage, String given) {
         String[] options = given.isEmpty() ? new String[0] : given.split(" ");
         for (Plan.Batch batch : Plan.of(request(stage, true, options)).batches()) {
@@ -234,8 +267,10 @@ class PlanTest {
     @ParameterizedTest
     @MethodSource("stages")
     void noTwoRowsOfAStageShareASeed(String stage) {
-        List<Long> seeds = RunKinds.of(Stage.find(stage).orElseThrow()).stream()
+        Stage declared = Stage.find(stage).orElseThrow();
+        List<Long> seeds = RunKinds.of(declared).stream()
                 .filter(row -> row.kind() != RunKind.OFFICIAL && row.kind() != RunKind.STRESS)
+                .filter(row -> !declared.isStressed() || row.kind() != RunKind.LONG) // It repeats an official seed.
                 .flatMap(kind -> Stream.concat(kind.seeds(true).stream(), kind.seeds(false).stream())
                         .distinct())
                 .toList();

@@ -150,7 +150,8 @@ record Comparison(String path, Content owner, Optional<String> field, boolean is
     }
 
     private List<Difference> reordered(Elements before, Elements after) {
-        String remedy = "A comparator does not survive JSON. Send a List, and sort it when it arrives.";
+        String remedy =
+                "JSON keeps no comparator, and may reorder a map's keys. Send a List, and sort it when it arrives.";
         return difference(
                 "in the order " + Words.quote(before.text()),
                 "in the order " + Words.quote(after.text()),
