@@ -70,6 +70,9 @@ final class PlayCommand extends Verb {
     @Override
     public Integer call() {
         UserError.unlessBetween("--port", port, 0, MAX_PORT);
+        if (nodeCount != null) {
+            UserError.unlessBetween("--node-count", nodeCount, 1, Session.MAX_NODES);
+        }
         var given = new ArrayList<>(CLIENT_OPTIONS);
         if (workload != null) {
             given.addAll(List.of("--workload", workload));

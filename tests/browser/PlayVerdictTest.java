@@ -1,5 +1,6 @@
 package browser;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Download;
@@ -80,9 +81,26 @@ class PlayVerdictTest {
 
             play.press("Act on n0", "Crash n0", "Act on n1", "Crash n1", "Judge");
             requireText(page, "#verdict", "message 7 of key 0 is lost");
-            requireText(page, "#verdict", "saved nothing on disk");
+            requireText(page, "#verdict", "does not require a node to survive that");
             Object fits = page.locator("#verdict").evaluate("verdict => verdict.scrollHeight <= verdict.clientHeight");
             assertTrue(Boolean.TRUE.equals(fits), "the verdict is cut off");
+        }
+    }
+
+    @Test
+    @FullRun
+    void aDoubleClickActsOnceAndALongVerdictHidesNoList(Page page) {
+        page.setViewportSize(1366, 650);
+        try (PlayPage play = visitor.play(page, "challenges/exercises/3c-broadcast.java")) {
+            page.locator("#faults button:text-is('Cut')").dblclick();
+            play.press("Send", SKIP, "Act on n2", "Crash n2", "Add a node", "Judge");
+            assertEquals(4, page.locator("#actions li").count());
+            Object fits = page.locator("#board").evaluate("board => board.scrollHeight <= board.clientHeight");
+            assertEquals(true, fits, "the lists are cut off");
+
+            page.locator("#actions button:text-is('Remove')").first().dblclick();
+            play.press(SKIP);
+            assertEquals(3, page.locator("#actions li").count());
         }
     }
 

@@ -55,6 +55,8 @@ final class BadCommandLineTest {
         bench-stage 6c --long-log | 6c keeps none
         bench-stage 5c docs/nodes/logs.py --long-log | Remove docs/nodes/logs.py
         check 3c --sedes 3 | --sedes ... --seeds
+        play 3c --node-count 0 | between 1 and 50
+        play 3c --node-count 51 | between 1 and 50
         # A verb has no version of its own.
         check -V | Unknown option: '-V' ... ./jbang check --help
         check 6a --consistency-models read-commited | read-commited ... read-committed

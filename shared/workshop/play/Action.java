@@ -1,6 +1,5 @@
 package workshop.play;
 
-import java.util.List;
 import sim.fault.Effect;
 import sim.fault.Fault;
 
@@ -22,13 +21,5 @@ sealed interface Action {
     record EndFault(long timeNanos, Fault kind, Effect effect) implements Action {}
 
     /** Affects the first message on the fate's link from this time on, after {@code skip} others. */
-    record MessageFault(long timeNanos, Fault kind, int skip, Effect.Fate fate) implements Action {
-        /** Returns this fault without the part of a delay that lies after a time. */
-        MessageFault arrivingBy(long endNanos) {
-            List<Long> delays = fate.delaysNanos().stream()
-                    .map(delay -> Math.min(delay, endNanos - timeNanos))
-                    .toList();
-            return new MessageFault(timeNanos, kind, skip, new Effect.Fate(fate.src(), fate.dest(), delays));
-        }
-    }
+    record MessageFault(long timeNanos, Fault kind, int skip, Effect.Fate fate) implements Action {}
 }

@@ -21,8 +21,7 @@ final class IdleActions {
         var struck = new ArrayList<>(replay.outcome().faults().entries());
         var idle = new HashSet<Action>();
         for (Plan.Period period : plan.periods()) {
-            boolean isOver = period.endNanos() <= knownNanos && period.endNanos() != Long.MAX_VALUE;
-            if (isOver && !hasStruck(period.begin(), struck)) {
+            if (period.endNanos() <= knownNanos && !hasStruck(period.begin(), struck)) {
                 idle.add(period.begin());
             }
         }

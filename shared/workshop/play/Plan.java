@@ -95,13 +95,6 @@ record Plan(List<Action> actions) {
         return new Plan(changed);
     }
 
-    /** Returns this plan, in which every fault ends at a time, including the delays of messages. */
-    Plan endingAll(long timeNanos) {
-        return new Plan(ending(timeNanos, _ -> true).actions.stream()
-                .map(action -> action instanceof Action.MessageFault fault ? fault.arrivingBy(timeNanos) : action)
-                .toList());
-    }
-
     /** Returns this plan, in which the links between two sides work from a time on. A partition keeps its others. */
     Plan healing(long timeNanos, List<String> oneSide, List<String> otherSide) {
         BiPredicate<String, String> isHealed = (src, dest) ->

@@ -6,6 +6,7 @@ import bench.check.CheckResult;
 import bench.check.Explanations;
 import bench.check.Replay;
 import bench.checker.Anomaly;
+import bench.checker.PlainJson;
 import bench.history.BadHistory;
 import bench.regression.TestFile;
 import bench.report.html.HtmlReport;
@@ -14,6 +15,7 @@ import bench.run.Failure;
 import bench.run.Limits;
 import bench.run.Outcome;
 import bench.run.Script;
+import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.Nodes;
@@ -27,8 +29,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import sim.event.Event;
+import java.util.stream.LongStream;
 import sim.fault.Fault;
+import sim.fault.FaultSchedule;
 import sim.fault.NodeChange;
 
 /** A node, a seed, and what the user has done so far. A command that is refused changes nothing. */
@@ -152,34 +155,64 @@ public final class Session {
         return source.nodes().orElseThrow(() -> new UserError("The node does not compile. Fix it, and save the file."));
     }
 
-    /** Ends the load and all faults at the cursor, or after the last action or a failure if that is later. */
+    /** Keeps the plan, and ends the run at the cursor or after all that lies ahead of it, including a failure. */
     private Position judged(long cursorMicros) {
         if (position.isJudged()) {
             return position;
         }
-        long lastNanos = Math.max(nanos(cursorMicros), position.plan().lastNanos());
-        if (latest.verdict() == Verdict.FAIL) {
-            lastNanos = Math.max(lastNanos, timeNanosOf(latest.outcome().gravest()) - setUpNanos());
-        }
-        long endNanos = (lastNanos / NANOS_PER_MILLI + 1) * NANOS_PER_MILLI;
-        Plan healed = position.plan().endingAll(endNanos);
-        return new Position(
-                healed.hasLoadAt(endNanos) ? healed.with(new Action.Load(endNanos, false)) : healed, endNanos, true);
+        long plannedNanos = Math.max(nanos(cursorMicros), position.plan().lastNanos());
+        Replay ahead = beyond(position.plan(), plannedNanos);
+        long lastNanos = LongStream.of(
+                        plannedNanos,
+                        initial.timeNanos(),
+                        lastDelayEndNanos(ahead),
+                        failureNanos(ahead),
+                        failureNanos(latest))
+                .max()
+                .orElseThrow();
+        return new Position(position.plan(), (lastNanos / NANOS_PER_MILLI + 1) * NANOS_PER_MILLI, true);
+    }
+
+    /** A fault of a message waits for the next one on its link, so only a run shows when its delay ends. */
+    private static long lastDelayEndNanos(Replay replay) {
+        return replay.outcome().faults().entries().stream()
+                .filter(FaultSchedule.OnMessage.class::isInstance)
+                .map(FaultSchedule.OnMessage.class::cast)
+                .mapToLong(fault -> fault.start().toNanos()
+                        + fault.fate().delaysNanos().stream().reduce(0L, Math::max))
+                .max()
+                .orElse(0);
+    }
+
+    private static long failureNanos(Replay replay) {
+        return replay.verdict() == Verdict.FAIL
+                ? timeNanosOf(replay.outcome().gravest(), replay) - replay.run().setUpNanos()
+                : 0;
     }
 
     private void moveTo(Position next) {
         try {
-            if (next.isJudged()) {
-                latest = Replay.judged(nodes(), trial(next.plan(), next.timeNanos()), seed);
-            } else {
-                Trial unending = trial(next.plan(), 2 * MAX_TIME.toNanos());
-                latest = Replay.beyond(next.timeNanos(), nodes(), unending, seed);
-            }
+            latest = next.isJudged() ? whole(next.plan(), next.timeNanos()) : beyond(next.plan(), next.timeNanos());
         } catch (BadHistory e) {
             throw new UserError("The checker cannot judge these requests: " + e.getMessage() + ". Remove one of them.");
         }
         position = next;
         revision++;
+    }
+
+    private Replay beyond(Plan plan, long cursorNanos) {
+        return Replay.beyond(cursorNanos, nodes(), trial(plan, 2 * MAX_TIME.toNanos()), seed);
+    }
+
+    /** The load and the faults that the plan leaves open last until {@code endNanos}. */
+    private Replay whole(Plan plan, long endNanos) {
+        Trial trial = trial(plan.ending(endNanos, _ -> true), endNanos);
+        Replay plain = Replay.judged(nodes(), trial, seed);
+        // The further reads lengthen the run, which must not hide a failure of the shorter one.
+        return FinalReads.addedTo(trial)
+                .map(longer -> Replay.judged(nodes(), longer, seed))
+                .filter(longer -> longer.verdict() == Verdict.FAIL || plain.verdict() != Verdict.FAIL)
+                .orElse(plain);
     }
 
     private Trial trial(Plan plan, long endNanos) {
@@ -219,7 +252,7 @@ public final class Session {
     /** A judged run is shown as a whole. */
     private List<Long> anomalyTimes() {
         return latest.outcome().anomalies().stream()
-                .map(anomaly -> position.isJudged() ? 0 : timeNanosOf(anomaly) / NANOS_PER_MICRO)
+                .map(anomaly -> position.isJudged() ? 0 : timeNanosOf(anomaly, latest) / NANOS_PER_MICRO)
                 .toList();
     }
 
@@ -227,27 +260,36 @@ public final class Session {
      * Returns when an anomaly happened, on the history's clock: at the step that broke a rule, at the end of the last
      * operation that shows it, or else at the end of the run.
      */
-    private long timeNanosOf(Anomaly anomaly) {
+    private static long timeNanosOf(Anomaly anomaly, Replay replay) {
         Optional<Violation> violation = anomaly.symptom(Violation.class);
         if (violation.isPresent() && !violation.get().story().isEmpty()) {
-            return violation.get().story().getLast().timeNanos() - latest.run().originNanos();
+            return violation.get().story().getLast().timeNanos() - replay.run().originNanos();
         }
         List<Integer> lines = anomaly.evidence().allLines();
-        return latest.run().outcome().history().operations().stream()
+        return replay.run().outcome().history().operations().stream()
                 .filter(operation -> operation.completion() != null
                         && (lines.contains(operation.invocation().index())
                                 || lines.contains(operation.completion().index())))
                 .mapToLong(operation -> operation.completion().timeNanos())
                 .max()
-                .orElse(latest.run().endNanos());
+                .orElse(replay.run().endNanos());
     }
 
     private String verdict() {
-        return switch (latest.verdict()) {
-            case FAIL -> "fail";
-            case PASS -> position.isJudged() ? "pass" : "";
-            case VACUOUS -> position.isJudged() ? "vacuous" : "";
-        };
+        if (latest.verdict() == Verdict.FAIL) {
+            return "fail";
+        }
+        if (!position.isJudged()) {
+            return "";
+        }
+        return latest.verdict() == Verdict.PASS && unreadKey().isEmpty() ? "pass" : "vacuous";
+    }
+
+    /** Returns a written key of which a run that would otherwise pass does not show the final value. */
+    private Optional<Object> unreadKey() {
+        return position.isJudged() && latest.verdict() == Verdict.PASS
+                ? FinalReads.unanswered(latest)
+                : Optional.empty();
     }
 
     private List<String> notes() {
@@ -258,15 +300,20 @@ public final class Session {
         if (latest.outcome().verdict() == Verdict.VACUOUS) {
             notes.add("This run proves nothing: " + latest.outcome().opinion().vacuous() + ".");
         }
+        unreadKey()
+                .ifPresent(key -> notes.add(
+                        "This run proves nothing: no node served the final read of key " + PlainJson.show(key) + "."));
         latest.outcome().opinion().remarks().stream()
                 .filter(StepRule::isNotAppliedRemark)
                 .forEach(remark -> notes.add("In this run, " + remark + "."));
         boolean hasCrash =
                 position.plan().all(Action.BeginFault.class).stream().anyMatch(fault -> fault.kind() == Fault.CRASH);
-        if (hasCrash && latest.trace().events().stream().noneMatch(Event.Synced.class::isInstance)) {
-            notes.add(
-                    "These nodes have saved nothing on disk, so a crashed one forgets all that it knew. Most solutions"
-                            + " before stage 8c are not meant to survive that.");
+        if (hasCrash && position.isJudged() && latest.verdict() == Verdict.FAIL) {
+            base.task()
+                    .flatMap(task -> Stage.find(task.stage()))
+                    .filter(stage -> !stage.faultsToSurvive().contains(Fault.CRASH))
+                    .ifPresent(stage -> notes.add("A crashed node loses its memory. Stage " + stage.id()
+                            + " does not require a node to survive that."));
         }
         boolean hasNodeChange = position.plan().all(Action.InstantFault.class).stream()
                 .anyMatch(fault -> fault.effect() instanceof NodeChange);

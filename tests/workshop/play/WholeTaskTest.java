@@ -215,7 +215,7 @@ class WholeTaskTest {
     }
 
     @Test
-    void judgingEndsTheDelayOfAMessage() {
+    void judgingWaitsForADelayedMessage() {
         open("3c", STARTER);
         int gossip = gossipIn(at(100, BROADCAST));
         for (int delays = 0; delays < 12; delays++) {

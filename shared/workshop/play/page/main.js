@@ -52,12 +52,25 @@ function pick(event) {
   }
 }
 
+/**
+ * The second click of a double click would repeat a fault, or remove the action that has moved up under the pointer.
+ * @param {MouseEvent} event
+ */
+function ignoreSecondClick(event) {
+  if (event.detail > 1 && event.target instanceof HTMLButtonElement) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}
+
 async function showPage() {
   const session = new Session();
   const { player } = session;
   const skip = () => session.seek(Math.floor(player.time) + MICROS_PER_SECOND);
   byId("view").append(session.view.element);
   byId("view").addEventListener("pointerdown", pick);
+  byId("faults").addEventListener("click", ignoreSecondClick, { capture: true });
+  byId("actions").addEventListener("click", ignoreSecondClick, { capture: true });
   byId("verbs").append(
     button("Next change", () => session.enqueue(() => goToNextChange(session))),
     button("Skip 1 s", () => session.enqueue(skip)),

@@ -50,9 +50,9 @@ function firstException(run) {
  * @param {PageState} state
  * @param {ReturnType<typeof knownSoFar>} known
  */
-function showVerdict(session, { notes, until, canAdvance }, { verdict, anomalies, exception }) {
+function showVerdict(session, { notes, canAdvance }, { verdict, anomalies, exception }) {
   const headline = { "": "", pass: "This run passes.", fail: "This run fails.", vacuous: "This run is vacuous." }[verdict];
-  const end = linkButton(`Go to its end, at ${formatTime(until)}`, () => goTo(session, session.player.until));
+  const end = linkButton(`Go to its end, at ${formatTime(session.player.until)}`, () => goTo(session, session.player.until));
   byId("verdict").className = `notice ${verdict}`;
   setChildren(byId("verdict"),
     verdict !== "" && element("p", {}, element("b", {}, headline), " ", !canAdvance && end),

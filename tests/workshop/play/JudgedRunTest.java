@@ -1,0 +1,153 @@
+package workshop.play;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static testing.Texts.assertContains;
+
+import bench.check.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import node.Json;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Judge leaves the user's actions as they are, and shows what becomes of them. */
+class JudgedRunTest {
+    /** Its ids are unique unless n0 takes longer than 100 ms to answer. */
+    private static final String IMPATIENT_NODE = """
+        import java.time.Duration;
+        import node.*;
+        final class Impatient extends Node {
+            record Generate() implements Request<GenerateOk> {}
+            record GenerateOk(long id) {}
+            record Next() implements Request<GenerateOk> {}
+            long next;
+            Impatient() {
+                on(Next.class, m -> new GenerateOk(next++));
+                on(Generate.class, m -> {
+                    try {
+                        return id().equals("n0") ? new GenerateOk(next++) : rpc("n0", new Next(), Duration.ofMillis(100));
+                    } catch (RpcError e) {
+                        return new GenerateOk(0);
+                    }
+                });
+            }
+            void main() { serve(); }
+        }
+        """;
+
+    private static final Command WRITE = new Command.Request("n0", "write", "[0,4]");
+    private static final String CRASH_NOTE = "does not require a node to survive that";
+
+    @TempDir
+    Path folder;
+
+    private Session session;
+
+    private void open(String stage, Path file) {
+        List<String> options = List.of("--latency", "10", "--node-count", "3", "--concurrency", "2n");
+        session = Session.of(file, Target.named(stage).trials(options).getFirst(), 1);
+    }
+
+    private PageState at(long millis, Command command) {
+        return session.perform(new Command.Timed(millis * 1_000, command));
+    }
+
+    private static List<String> actions(PageState state) {
+        return state.actions().stream()
+                .map(row -> row.time() + " " + row.text())
+                .toList();
+    }
+
+    private static int firstMessage(String type, PageState state) {
+        JsonNode run = Json.MAPPER.readTree(state.run());
+        return run.get("messages")
+                .valueStream()
+                .map(message -> run.get("texts").get(message.get(2).asInt()).asString())
+                .toList()
+                .indexOf(type);
+    }
+
+    @Test
+    void aDelayThatLiesAheadTakesItsCourse() throws IOException {
+        open("2", Files.writeString(folder.resolve("impatient.java"), IMPATIENT_NODE));
+        at(505, new Command.Delay(firstMessage("next", at(500, new Command.Request("n1", "generate", "")))));
+        PageState edited = at(0, new Command.Request("n0", "generate", ""));
+
+        PageState judged = at(0, new Command.Judge());
+
+        assertEquals("fail", judged.verdict());
+        assertContains(judged.run(), "duplicated");
+        assertEquals(actions(edited), actions(judged));
+    }
+
+    @Test
+    void openFaultsAndTheLoadEndOnlyInTheJudgedRun() {
+        open("3c", Target.named("3c").file());
+        at(100, new Command.Load(true));
+        PageState edited = at(200, new Command.Isolate(List.of("n0")));
+
+        PageState judged = at(1_000, new Command.Judge());
+
+        assertEquals("pass", judged.verdict());
+        assertEquals(actions(edited), actions(judged));
+    }
+
+    private PageState writeAndCrashAll(String stage) {
+        open(stage, Target.named(stage).file());
+        at(1_000, WRITE);
+        List.of("n0", "n1", "n2").forEach(node -> at(2_000, new Command.Crash(node)));
+        return at(2_100, new Command.Judge());
+    }
+
+    @Test
+    @Tag("long")
+    void finalReadsShowThatAWriteInMemoryIsLost() {
+        PageState judged = writeAndCrashAll("8b");
+
+        assertEquals("fail", judged.verdict());
+        assertContains(judged.notes().toString(), CRASH_NOTE);
+        assertContains(session.test(), "new Read(", ".assertFixed(");
+    }
+
+    @Test
+    @Tag("long")
+    void finalReadsShowThatAWriteOnDiskSurvives() {
+        PageState judged = writeAndCrashAll("8c");
+
+        assertEquals("pass", judged.verdict());
+        assertEquals(List.of(), judged.notes());
+        assertEquals(4, judged.actions().size());
+    }
+
+    @Test
+    @Tag("long")
+    void aRunWhoseFinalReadsAllFailIsNoPass() {
+        open("8c", Target.named("8c").file());
+        at(1_000, WRITE);
+        at(1_500, new Command.Request("n0", "read", "[0,null]"));
+        at(2_000, new Command.Retire("n1"));
+        at(2_000, new Command.Retire("n2"));
+
+        PageState judged = at(2_100, new Command.Judge());
+
+        assertEquals("vacuous", judged.verdict());
+        assertContains(judged.notes().toString(), "no node served the final read of key 0");
+    }
+
+    @Test
+    void aPassGetsNoNoteAboutItsCrash() {
+        open("3c", Target.named("3c").file());
+        at(100, new Command.Crash("n1"));
+        at(200, new Command.Request("n0", "broadcast", "7"));
+
+        PageState judged = at(300, new Command.Judge());
+
+        assertEquals("pass", judged.verdict());
+        assertFalse(judged.notes().toString().contains(CRASH_NOTE));
+    }
+}
