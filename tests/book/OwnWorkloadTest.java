@@ -113,7 +113,7 @@ class OwnWorkloadTest {
         assertEquals("not resent", explanation.cause());
         Maximum.Action.Raise raise = (Maximum.Action.Raise)
                 found.outcome().history().ops().getFirst().action();
-        String dropped = "n\\d sent " + raise.value() + " to n\\d once, .*partition.*no later message.*";
+        String dropped = "n\\d sent " + raise.value() + " to n\\d once, and .*partition.*";
         assertTrue(explanation.why().matches(dropped), explanation::why);
     }
 

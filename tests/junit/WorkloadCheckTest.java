@@ -53,6 +53,10 @@ class WorkloadCheckTest {
         }
         """;
 
+    /** Only an explanation that finds the deciding step quotes code. */
+    private static final String ASSERTING_COUNTER =
+            COUNTER.replace("new GenerateOk(next++)", "{ assert next++ > 0; return new GenerateOk(next); }");
+
     record Generate() implements Request<GenerateOk> {}
 
     record GenerateOk(String id) {}
@@ -119,7 +123,7 @@ class WorkloadCheckTest {
                 uniqueIds(RandomIds.class).node("n0", StaticCounter.class).seeds(1);
         run(oneCounter);
         var failure = assertThrows(WorkloadFailure.class, () -> run(oneCounter.node("n1", StaticCounter.class)));
-        assertTrue(failure.getMessage().contains("next++"), failure.getMessage());
+        assertContains(failure.getMessage(), "came from `\"id\" + next");
         assertThrows(IllegalArgumentException.class, () -> run(oneCounter.node("n2", StaticCounter.class)));
     }
 
@@ -132,7 +136,7 @@ class WorkloadCheckTest {
                 List.of("2 generates"),
                 failure.explanation().orElseThrow().shrunk().operations());
         String message = failure.getMessage();
-        assertTrue(message.contains("new GenerateOk(\"id\" + next++)"), message);
+        assertContains(message, "came from `\"id\" + next");
         assertTrue(message.contains("-Dtest='WorkloadCheckTest#aFailureIsShrunkExplainedAndReported' -Dsim.seed=1"));
         assertTrue(message.endsWith("Report: " + failure.report().orElseThrow().toUri()), message);
         assertTrue(Files.readString(failure.report().orElseThrow()).contains("class StaticCounter"));
@@ -149,11 +153,11 @@ class WorkloadCheckTest {
 
             WorkloadFailure failure = assertThrows(WorkloadFailure.class, () -> run(uniqueIds(counter)));
             assertEquals(7, failure.seed());
-            assertEquals(2, failure.explanation().orElseThrow().shrunk().nodes());
+            assertEquals(1, failure.explanation().orElseThrow().shrunk().nodes());
             assertFalse(failure.getMessage().contains(" |"), failure.getMessage());
 
             Path sources = Files.createDirectories(folder.resolve("my project/src/main/java/ids"));
-            Files.writeString(sources.resolve("Counter.java"), COUNTER);
+            Files.writeString(sources.resolve("Counter.java"), ASSERTING_COUNTER);
             Explanation quoting = assertThrows(WorkloadFailure.class, () -> run(uniqueIds(counter)))
                     .explanation()
                     .orElseThrow();
@@ -304,8 +308,8 @@ class WorkloadCheckTest {
     private Path compileCounter() throws IOException, SourceProblem {
         Path classes = folder.resolve("my project/target/classes");
         Files.createDirectories(classes.resolve("ids"));
-        for (var type :
-                Compilation.of(new NodeSource(Path.of("Counter.java"), COUNTER)).entrySet()) {
+        for (var type : Compilation.of(new NodeSource(Path.of("Counter.java"), ASSERTING_COUNTER))
+                .entrySet()) {
             Files.write(classes.resolve(type.getKey().replace('.', '/') + ".class"), type.getValue());
         }
         return classes;

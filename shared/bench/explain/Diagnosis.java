@@ -29,7 +29,7 @@ import sim.event.Event;
  * @param note says what the judge could not record, or is empty
  */
 record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment, QuotedLines source, String note) {
-    /** The text apart from the trace. A longer one loses rows of its table of fields, and then its later steps. */
+    /** The text apart from the trace and the table of fields. A longer one loses its later steps. */
     private static final int MAX_LINES = 18;
 
     /** Has room for every step of a cycle of transactions. */
@@ -47,10 +47,12 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
         return new Diagnosis(run, both, experiment.filter(_ -> both.cause().equals(finding.cause())), source, note);
     }
 
-    /** Returns none if the slice has already found the cause or the line. */
+    /** Returns the steps whose fields are listed: those that broke an invariant, or that decided and have no slice. */
     DecidingSteps steps() {
         boolean isExplained = finding.cause().isPresent() || finding.suspect().isPresent();
-        return isExplained && isSliced() ? DecidingSteps.NONE : finding.steps();
+        boolean needsFields =
+                run.anomaly().breaksInvariant() ? !isExplained || !isSliced() : finding.showsDecision() && !isSliced();
+        return needsFields ? finding.steps() : DecidingSteps.NONE;
     }
 
     /** Whether the finding could follow values through all of the node's code. */
@@ -62,7 +64,6 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                         .isPresent();
     }
 
-    /** Beside a slice, the table gets only the rows that fit the screen. A broken invariant has no such limit. */
     Explanation explanation(Heading heading, FieldTable fields) {
         var why = new ArrayList<>(List.of(finding.statement().split("\n")));
         if (why.getFirst().isEmpty()) {
@@ -73,15 +74,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
         while (isLimited && why.size() > 1 && !fits(explanation(heading, events, why, ""))) {
             why.removeLast();
         }
-        boolean mustFit = isSliced() && isLimited;
-        FieldTable table = mustFit ? fields.apartFrom(String.join("\n", why)) : fields;
-        for (int rows = FieldTable.MAX_ROWS; rows > 0; rows--) {
-            Explanation explanation = explanation(heading, events, why, table.text(rows));
-            if (!mustFit || fits(explanation)) {
-                return explanation;
-            }
-        }
-        return explanation(heading, events, why, "");
+        return explanation(heading, events, why, fields.text());
     }
 
     private Explanation explanation(Heading heading, List<Line> events, List<String> why, String fields) {
@@ -100,7 +93,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
                 (finding.showsDecision() ? "" : Explanation.SEEN) + String.join("\n", why) + note + fields,
                 experiment.map(Experiment::sentence).stream().toList(),
                 culprits(),
-                quotes(heading, why, isSliced() ? "" : fields),
+                finding.showsDecision() ? quotes(heading, why, isSliced() ? "" : fields) : List.of(),
                 finding.advice()
                         .filter(_ -> cause.equals(finding.cause()))
                         .map(Advice::text)
@@ -121,7 +114,7 @@ record Diagnosis(FailedRun run, Finding finding, Optional<Experiment> experiment
         return text.matches(".*[.!…]") ? text : text + ".";
     }
 
-    /** A reader takes a quoted line as blamed, so the lines of the trace's rows are not quoted. */
+    /** A reader takes a quoted line as blamed, so only the text about a decision gets quotes. */
     private List<Quote> quotes(Heading heading, List<String> why, String fields) {
         Stream<String> ofCosts = Stream.ofNullable(heading.overrun())
                 .flatMap(overrun -> overrun.costs().stream())

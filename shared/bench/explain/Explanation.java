@@ -24,7 +24,7 @@ import sim.event.Place;
  *     becomes the {@link #heading}.
  * @param experiments the results of re-runs, one sentence each
  * @param culprits the messages and state changes that a diagram highlights, in order
- * @param quotes the user's own source lines that the explanation mentions, or only the suspect line
+ * @param quotes the user's own source lines that a {@code Why} mentions, or only the suspect line
  * @param advice a repair that the run shows to be missing, or the usual causes of such a failure; may be null
  * @param replay the command that repeats the run
  */

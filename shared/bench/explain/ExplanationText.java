@@ -143,8 +143,7 @@ public final class ExplanationText {
                     .forEach(line -> lines.addAll(paragraph.apply("  ", Phrases.abbreviate(line, LONGEST_PROBLEM))));
         }
         steps.stream().skip(1).forEach(step -> lines.addAll(paragraph.apply("   - ", step)));
-        // A counterexample is long, and would separate the fields from the reply in the timeline.
-        lines.addAll(hasCounterexample ? 0 : lines.size(), fields(explanation));
+        lines.addAll(fields(explanation));
         if (!explanation.experiments().isEmpty()) {
             lines.addAll(paragraph.apply("Tested: ", String.join(" ", explanation.experiments())));
         }

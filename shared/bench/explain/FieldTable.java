@@ -20,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import sim.event.Place;
 import text.Durations;
@@ -33,18 +31,16 @@ import text.Durations;
  * the second watches only those fields from the start. If the user's line called given code that made a change, the row
  * names the user's line.
  *
- * <p>Where the judge can trace a wrong value through all of the node's code, it adds the table only if that trace shows
- * no cause and no deciding step. Unless an invariant broke, that table has only the rows that fit the screen and
- * add to the trace.
+ * <p>A wrong value gets no table, because most fields that a handler reads have nothing to do with it. The trace marks
+ * the changes of those that hold or replace the value.
  */
 record FieldTable(String occasion, List<Row> rows) {
     static final FieldTable EMPTY = new FieldTable("", List.of());
-    static final int MAX_ROWS = 8;
 
     /** Marks the table's lines in {@link Explanation#why}. */
     static final String INDENT = "  ";
 
-    private static final Pattern LINE = Pattern.compile("line \\d+");
+    private static final int MAX_ROWS = 8;
     private static final int MAX_WATCHED = 48;
     private static final int NAME_WIDTH = 36;
     private static final int VALUE_WIDTH = 28;
@@ -163,19 +159,9 @@ record FieldTable(String occasion, List<Row> rows) {
                 Words.oneLine(version.before().orElse(""), VALUE_WIDTH));
     }
 
-    /** Leaves out the rows whose change is at a line that {@code text} has named already. */
-    FieldTable apartFrom(String text) {
-        Set<String> named = LINE.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
-        return new FieldTable(
-                occasion,
-                rows.stream()
-                        .filter(row -> named.stream().noneMatch(row.since()::endsWith))
-                        .toList());
-    }
-
     /** Returns a heading and the first rows, each after a line break. Without rows, the text is empty. */
-    String text(int maxRows) {
-        List<Row> shown = rows.stream().limit(maxRows).toList();
+    String text() {
+        List<Row> shown = rows.stream().limit(MAX_ROWS).toList();
         if (shown.isEmpty()) {
             return "";
         }

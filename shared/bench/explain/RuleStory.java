@@ -39,7 +39,7 @@ record RuleStory(Violation violation, EventGraph graph, QuotedLines source, Opti
                 problem,
                 StepRule.ANOMALY,
                 pitfall.map(found -> found.statement(graph) + "\n").orElse("") + problem + "\n"
-                        + whereabouts(step, frames) + fields.text(FieldTable.MAX_ROWS),
+                        + whereabouts(step, frames) + fields.text(),
                 List.of(),
                 List.of(steps.culprit()),
                 quotes,

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 /** Shortens a row's text by leaving out parts, such as fields or elements. Parts are named by their indexes. */
 public final class Shortening {
     private static final String ARROW = " → ";
+    private static final int ALWAYS_KEPT_VALUES = 2;
+
+    /** A cas that only creates a key has the same value on both sides. */
+    private static final Pattern EQUAL_SIDES = Pattern.compile("(?<=: )([^→]+) → \\1$");
 
     /** Ends at a comma, or at a space that does not follow a name or begin a pair. A very long part is split anywhere. */
     private static final Pattern PART =
@@ -33,16 +37,17 @@ public final class Shortening {
     }
 
     /**
-     * Returns the text with {@code …} in place of what does not fit. Its beginning and the first difference between the
-     * sides of {@code old → new} always stay, even beyond the width. Next come the values that the verdict names, and
-     * the other differences.
+     * Returns the text with {@code …} in place of what does not fit. Its beginning, the first difference between the
+     * sides of {@code old → new}, and the first values that the verdict names always stay, even beyond the width. Next
+     * come the verdict's other values, and the other differences.
      */
     public static String of(String text, int width, String verdict) {
         if (text.length() <= width) {
             return text;
         }
-        var shortening = new Shortening(text);
+        var shortening = new Shortening(EQUAL_SIDES.matcher(text).replaceFirst("$1 → the same"));
         shortening.keepFirstDifference();
+        shortening.namedBy(verdict).distinct().limit(ALWAYS_KEPT_VALUES).forEach(shortening.kept::add);
         Stream.concat(shortening.namedBy(verdict), shortening.differences())
                 .limit(width)
                 .forEach(part -> shortening.keepIfItFits(part, width));
@@ -78,15 +83,15 @@ public final class Shortening {
         return (int) parts.stream().filter(part -> part.start() <= offset).count() - 1;
     }
 
-    /** Values that occur all over the text say the least, so they come last. */
+    /** Single digits, and values that occur all over the text, say the least, so they come last. */
     private Stream<Integer> namedBy(String verdict) {
         return VALUE.matcher(verdict)
                 .results()
                 .map(MatchResult::group)
                 .distinct()
-                .map(this::partsWith)
-                .sorted(Comparator.comparing(List::size))
-                .flatMap(List::stream);
+                .sorted(Comparator.comparing((String value) -> value.length() == 1)
+                        .thenComparing(value -> partsWith(value).size()))
+                .flatMap(value -> partsWith(value).stream());
     }
 
     /** A single digit in several parts is there by chance. */

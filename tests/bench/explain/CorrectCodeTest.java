@@ -40,7 +40,7 @@ class CorrectCodeTest {
                     if (outbox.isEmpty()) {
                     """);
 
-        assertContains(explanation(node), "removeIf", "did not apply", "Either write may win");
+        assertContains(explanation(node), "n1 removed 702 from `outboxes", "did not apply", "Either write may win");
     }
 
     @Test

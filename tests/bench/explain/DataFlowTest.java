@@ -135,7 +135,7 @@ class DataFlowTest {
             on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });
             every(Duration.ofSeconds(60), () -> log("alive"));
             """);
-        assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message to n1 contained it");
+        assertFinding(run.finding(), Cause.NOT_SENT, 2, "n0 received 701 from", "later n1 replied `[]`");
     }
 
     @Tag("long")
@@ -196,7 +196,7 @@ class DataFlowTest {
     void findsAValueThatWasNeverSent() throws Exception {
         TracedFailure run = set(
                 "--node-count 2", ONE_ELEMENT, "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
-        assertFinding(run.finding(), Cause.NOT_SENT, 2, "no message to n1 contained it");
+        assertFinding(run.finding(), Cause.NOT_SENT, 2, "n0 received 701 from", "later n1 replied `[]`");
         assertAdvice(run, Advice.FORWARD);
         assertWire(run, Cause.NOT_SENT, "n0 received 701");
     }
@@ -207,9 +207,9 @@ class DataFlowTest {
         TracedFailure run = set("--node-count 2 --rate 20 --faults partition", GENERATED, SEND_ONCE + """
             on(Copy.class, (Copy m) -> { seen.add(m.element()); });
             """);
-        assertFinding(run.finding(), Cause.NOT_RESENT, 3, "once, the partition dropped it, and no later message");
+        assertFinding(run.finding(), Cause.NOT_RESENT, 3, "once, and the partition dropped it");
         assertAdvice(run, Advice.RESEND);
-        assertWire(run, Cause.NOT_RESENT, "once, the partition dropped it, and no later message");
+        assertWire(run, Cause.NOT_RESENT, "once, and the partition dropped it");
     }
 
     @Tag("long")
@@ -221,7 +221,7 @@ class DataFlowTest {
             every(Duration.ofMillis(900), () -> {
                 for (int i = 0; i < 9; i++) send(peers().getFirst(), new Beat(beats[0]++)); });
             """);
-        assertWire(run, null, "the judge did not recognise it in any message");
+        assertWire(run, null, "received value", "but later");
     }
 
     @Tag("long")
@@ -257,7 +257,7 @@ class DataFlowTest {
                 "on(Add.class, m -> { seen.add(m.element()); return new AddOk(); });\n");
         assertFinding(run.finding(), Cause.LOST_IN_RESTART, 2, "in `seen` and lost it when it crashed");
         assertAdvice(run, Advice.SAVE_FIRST);
-        assertWire(run, Cause.LOST_IN_RESTART, "No message brought it back");
+        assertWire(run, Cause.LOST_IN_RESTART, "and crashed");
     }
 
     @Tag("long")
@@ -266,7 +266,8 @@ class DataFlowTest {
         TracedFailure run = counter("--node-count 1", TWO_ADDS.subList(0, 1), """
             on(Add.class, m -> { lin.write("total", m.delta()); return new AddOk(); });
             """ + READ_KEY);
-        assertFinding(run.finding(), null, 3, "in key `total` of lin-kv", "It read `sum`");
+        assertFinding(run.finding(), null, 3, "in key `total` of lin-kv", "replied `0`");
+        assertMarks(run, "read sum");
     }
 
     @Tag("long")
@@ -452,8 +453,8 @@ class DataFlowTest {
             every(Duration.ofSeconds(1), () -> { int sum = 0; for (long element : seen) sum += (int) element;
                 send(peers().getFirst(), new Beat(sum)); });
             """);
-        assertSays(run.finding(), Cause.NOT_RESENT, "sent value 0 to n1 once", "did not recognise it in any later");
-        assertWire(run, Cause.NOT_RESENT, "sent value 0 to n1 once", "did not recognise it in any later");
+        assertSays(run.finding(), Cause.NOT_RESENT, "sent value 0 to n1 once");
+        assertWire(run, Cause.NOT_RESENT, "sent value 0 to n1 once");
     }
 
     private static void assertMarks(TracedFailure run, String message) {

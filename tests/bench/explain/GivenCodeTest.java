@@ -25,7 +25,7 @@ class GivenCodeTest {
 
     @Test
     @FullRun
-    void quotesTheFaultyLineOfACopiedDesign(@TempDir Path temp) throws IOException {
+    void namesTheFaultyLineOfACopiedDesign(@TempDir Path temp) throws IOException {
         Workspace workspace = Setup.run(Path.of(""), temp.resolve("workspace")).workspace();
         Path file = Design.named("5c-pages", workspace.catalog(), Path.of(""))
                 .orElseThrow()
@@ -41,6 +41,6 @@ class GivenCodeTest {
                         "check --strict --faults contention --rate 50 --time-limit 10 --max-writes-per-key 220 --seed"
                                 + " 209",
                         file)
-                .failsWith("int-poll-skip", "int i = place");
+                .failsWith("int-poll-skip", "`i` (1) came from `offset % 100` (1 % 100) at line ");
     }
 }

@@ -132,11 +132,8 @@ class PythonNodesTest {
     @Test
     void aDroppedValueWasNotResent() throws Exception {
         FailedRun run = noResend.get();
-        Matcher facts = explain(
-                run,
-                Cause.NOT_RESENT,
-                "(n.) sent value (\\d+) to (n.) once, the partition dropped it, and no later message to \\3 contained"
-                        + " it\\.");
+        Matcher facts =
+                explain(run, Cause.NOT_RESENT, "(n.) sent value (\\d+) to (n.) once, and the partition dropped it\\.");
         long value = Long.parseLong(facts.group(2));
         List<TracedMessage> copies = messages(
                 run,

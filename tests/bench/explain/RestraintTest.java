@@ -149,7 +149,7 @@ class RestraintTest {
                 .replacing("shards.put(next.shard(), new Shard(request.contents()));", "")
                 .withoutInvariantsAndHints()
                 .check(workspace, "--seed", "1")
-                .failsWith("cannot be linearized", "Fields read before the reply")
+                .failsWith("cannot be linearized")
                 .omits("came from n");
     }
 

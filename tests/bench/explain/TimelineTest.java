@@ -126,6 +126,16 @@ class TimelineTest {
     }
 
     @Test
+    void aShortenedCasKeepsTheValueAtIssueAndShowsEqualSidesOnce() {
+        String claim = "{id: 29fbb6fefca10afe, commits: {}, sends: {key: 3, msg: 702} {key: 4, msg: 701}}";
+
+        String shortened = Shortening.of("cas slot: " + claim + " → " + claim, 30, "message 701 was never polled");
+
+        assertContains(shortened, "msg: 701", "→ the same");
+        assertFalse(shortened.contains("702"), shortened);
+    }
+
+    @Test
     void anIndexInTheVerdictIsNoValueToKeep() {
         String error = "error 13: Cannot cast ArrayList to Entry, through the reference chain List12[0]->ArrayList";
 

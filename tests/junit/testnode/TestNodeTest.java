@@ -79,7 +79,7 @@ class TestNodeTest {
 
     @Test
     void aFailedCheckQuotesTheNodeAndNamesTheCommandThatReplaysIt() throws IOException {
-        write("Counter.java", COUNTER);
+        write("Counter.java", COUNTER.replace("new GenerateOk(next++)", "{ assert next++ > 0; return null; }"));
         Path test = write("IdsTest.java", """
             class IdsTest {
                 @org.junit.jupiter.api.Test
@@ -94,7 +94,7 @@ class TestNodeTest {
         TestNodeRun.of(test, "--seed", "7")
                 .assertExitsWith(
                         FAIL,
-                        "new GenerateOk(next++)",
+                        "{ assert next++ > 0;",
                         "IdsTest.java' --method areUnique --seed 7",
                         "store/simulation-reports/IdsTest");
     }

@@ -72,10 +72,6 @@ public final class Facts {
         showsDecision = true;
     }
 
-    public boolean isDecided() {
-        return isDecided;
-    }
-
     /**
      * Names the line with the mistake, unless one has been named. Only a race, a shared object, an omission and a stale
      * read show that. After any other finding, the nearest line is usually correct code.

@@ -1,13 +1,11 @@
 package bench.explain.flow;
 
-import bench.explain.finding.DecidingSteps;
 import bench.explain.finding.Facts;
 import bench.explain.flow.Memory.Cell;
 import bench.explain.flow.Memory.StoreRead;
 import bench.explain.flow.Memory.Write;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.TracedTask;
-import bench.explain.graph.Words;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -109,15 +107,6 @@ final class BackwardSlice {
 
     List<TracedTask> tasks() {
         return tasks;
-    }
-
-    DecidingSteps steps() {
-        return new DecidingSteps(
-                "before the reply to " + Words.name(reply.request().orElse(reply)) + " "
-                        + memory.graph().when(end()),
-                tasks.stream()
-                        .flatMap(task -> DecidingSteps.withWaker(task, end(), memory.graph()).stream())
-                        .toList());
     }
 
     List<TracedMessage> calls() {

@@ -170,9 +170,6 @@ public final class DataFlow {
             why.replied(repliesOf(run, witness), run.anomaly().evidence());
         }
         read.showLastCalls(facts);
-        if (!facts.isDecided() || run.graph().recording().orElseThrow().omitsGivenCode()) {
-            facts.decidedBy(read.steps());
-        }
         facts.show(read.end());
         return facts.toFinding(culprits(run.graph(), facts.firstEvent().orElseThrow(), read.end()));
     }

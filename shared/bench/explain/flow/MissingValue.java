@@ -51,7 +51,7 @@ record MissingValue(
         } else if (!arrivals.isEmpty()) {
             arrived(arrivals, instead);
         } else {
-            new Transport(memory, value, trail, reader, read.end(), facts).explain();
+            new Transport(memory, value, trail, reader, read.end(), facts).explain(read.reply());
         }
     }
 
@@ -147,7 +147,6 @@ record MissingValue(
             facts.show(request.sent());
             return;
         }
-        facts.observe("The handler did not read that " + (cell.isInStore() ? "key" : "field"));
         Collection<StoreRead> others = read.storeReads();
         if (!cell.isInStore() || others.isEmpty()) {
             return;
@@ -166,9 +165,6 @@ record MissingValue(
             whyNot().ifPresent(whyNot -> whyNot.remembered(read.tasks(), earlierReads));
         }
         if (earlierReads.isEmpty() || !facts.hasDetails()) {
-            facts.say("It read "
-                    + Words.some(
-                            others.stream().map(each -> Words.quote(each.cell().name()))));
             why().sent(others.iterator().next().request(), "key");
             storing.ifPresent(write -> why().sent(write, "key"));
             others.stream().limit(2).forEach(each -> facts.show(each.request().sent()));
@@ -262,7 +258,7 @@ record MissingValue(
         if (first.start() > (memory.graph().trace().isFromWire() ? read.end() : read.startAt(node))) {
             facts.show(read.end());
         } else if (crash.isPresent()) {
-            facts.say(received + " and crashed " + memory.graph().when(crash.get()) + ". No message brought it back");
+            facts.say(received + " and crashed " + memory.graph().when(crash.get()));
             facts.because(Cause.LOST_IN_RESTART).show(crash.get());
             adviseToSave(node, crash.get());
         } else {

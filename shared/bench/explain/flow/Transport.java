@@ -28,14 +28,14 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     /** A task that retries waits for the reply, and then pauses. */
     private static final int WAITS_PER_ATTEMPT = 2;
 
-    void explain() {
+    void explain(TracedMessage wrongReply) {
         List<TracedMessage> sent = trail.carriers().stream()
                 .filter(copy -> copy.dest().equals(target))
                 .toList();
         String sender = sent.isEmpty() ? value.request().dest() : sent.getLast().src();
         Optional<TracedMessage> query = sent.isEmpty() ? unansweredQuery() : Optional.empty();
         if (sent.isEmpty()) {
-            query.ifPresentOrElse(this::leftOut, this::neverSent);
+            query.ifPresentOrElse(this::leftOut, () -> neverSent(wrongReply));
         } else {
             dropped(sent);
         }
@@ -94,12 +94,10 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
     }
 
     private void dropped(List<TracedMessage> sent) {
-        TracedMessage last = sent.getLast();
         Stream<String> fates = sent.stream().map(Transport::fate);
         String senders = Words.some(sent.stream().map(TracedMessage::src));
-        facts.observe(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", "
-                + Words.some(fates) + (sent.size() > 1 ? " each time" : "") + ", and "
-                + notContained("later message", last.sent()));
+        facts.observe(senders + " sent " + value + " to " + target + " " + Words.times(sent.size()) + ", and "
+                + Words.some(fates) + (sent.size() > 1 ? " each time" : ""));
     }
 
     private static String fate(TracedMessage copy) {
@@ -137,12 +135,12 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
         facts.show(query.replies().getFirst().sent()).show(query.sent());
     }
 
-    private void neverSent() {
+    private void neverSent(TracedMessage wrongReply) {
         TracedMessage request = value.request();
         String receivers = Words.some(trail.carriers().stream().map(TracedMessage::dest));
         facts.observe(request.dest() + " received " + value + " from " + request.src()
-                + (receivers.isEmpty() ? "" : ". It was sent on to " + receivers) + ", but "
-                + notContained("message", request.sent()));
+                + (receivers.isEmpty() ? "" : ". It was sent on to " + receivers) + ", but later "
+                + Words.reply(wrongReply));
     }
 
     /** A node cannot resend a reply. */
@@ -170,14 +168,6 @@ record Transport(Memory memory, Value value, ForwardSlice trail, String target, 
                     memory.graph().idsOf(Event.Threw.class).findAny().isPresent();
             facts.because(Cause.NOT_SENT).adviseIf(isSilent && !hasThrown, Advice.FORWARD);
         }
-    }
-
-    /** Says that no message had the value, but more cautiously if one had a number that may be the value. */
-    private String notContained(String noun, int after) {
-        String messages = noun + " to " + target;
-        return isUncertain(after)
-                ? "the judge did not recognise it in any " + messages
-                : "no " + messages + " contained it";
     }
 
     private Set<String> carrierTypes() {

@@ -117,6 +117,13 @@ record Condition(List<Step> tests) {
         return onState.isEmpty() ? Optional.empty() : Optional.of(new Condition(onState));
     }
 
+    /** Whether it only tests an earlier attempt of the same cas, which decided nothing and had other operands. */
+    boolean isFailedAttemptAt(Step change) {
+        return Slice.withinTask(tests).stream()
+                .anyMatch(
+                        step -> step.method().startsWith("cas") && step.place().equals(change.place()));
+    }
+
     String text(StepWords words) {
         var text = new StringJoiner(" and ");
         for (Step test : tests) {

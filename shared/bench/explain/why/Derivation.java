@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Follows values backwards, breadth first, with one sentence for each that was computed, stored or sent. Copies between
- * variables are passed over, and so are the earlier rounds of a loop or of a counter.
+ * variables are passed over. It follows only the operands of a step that it has named, so it leaves out the earlier rounds
+ * of a loop or of a counter.
  */
 final class Derivation {
     private static final int MAX_VISITS = 2_000;
@@ -28,44 +29,38 @@ final class Derivation {
 
     private final StepWords words;
     private final Facts facts;
-    private final Deque<Step> pending = new ArrayDeque<>();
-    private final Deque<Step> earlier = new ArrayDeque<>();
+    private final List<Step> starts;
+    private final Deque<Step> pending;
     private final Set<Step> visited = new HashSet<>();
     private final Set<String> described = new HashSet<>();
-
-    /** The values that a sentence has shown. Any other belongs to an earlier round. */
-    private final Set<Step> shown = new HashSet<>();
-
     private int sentences;
 
-    private Derivation(StepWords words, Facts facts) {
+    private Derivation(List<Step> starts, StepWords words, Facts facts) {
+        this.starts = starts;
+        this.pending = new ArrayDeque<>(starts);
         this.words = words;
         this.facts = facts;
     }
 
     static void explain(List<Step> values, int maxSentences, StepWords words, Facts facts) {
-        var derivation = new Derivation(words, facts);
-        derivation.follow(values, true);
-        while (!derivation.next().isEmpty()
+        var derivation = new Derivation(values, words, facts);
+        while (!derivation.pending.isEmpty()
                 && derivation.sentences < maxSentences
                 && derivation.visited.size() < MAX_VISITS) {
-            Step step = derivation.next().remove();
+            Step step = derivation.pending.remove();
             boolean isNew = derivation.visited.add(step.origin());
-            if (isNew && step.hasData()) {
+            if (isNew && step.hasData() && !isFromStaticField(step)) {
                 derivation.explain(step, values.contains(step));
             }
         }
     }
 
-    private Deque<Step> next() {
-        return pending.isEmpty() ? earlier : pending;
-    }
-
-    private void follow(List<Step> values, boolean areShown) {
-        (areShown ? pending : earlier).addAll(values);
-        if (areShown) {
-            shown.addAll(values);
-        }
+    /** The simulated nodes share a static field, so whichever node used it first seems to have made its value. */
+    private static boolean isFromStaticField(Step step) {
+        String maker = step.origin().node();
+        return !maker.isEmpty()
+                && !maker.equals(step.node())
+                && step.copies().stream().noneMatch(copy -> copy.is(Kind.SENT));
     }
 
     private void explain(Step step, boolean isStart) {
@@ -107,8 +102,7 @@ final class Derivation {
             explainConstant(step, origin, isStart || !stops.isEmpty());
         } else if (isInline) {
             StateNote.of(origin, words)
-                    .filter(note ->
-                            shown.contains(step) && (isStart || !note.changes().isEmpty()))
+                    .filter(note -> isStart || !note.changes().isEmpty())
                     .filter(note -> !isOrdinarySize(origin, note))
                     .ifPresent(note -> say(step, " on " + step.node() + ": " + note.text()));
         } else if (origin.place().isPresent()
@@ -128,7 +122,9 @@ final class Derivation {
                             + via(stops, step)
                             + note);
         }
-        follow(operandsOf(origin), sentences > sentencesBefore || isInline && shown.contains(step));
+        if (sentences > sentencesBefore || isInline) {
+            pending.addAll(operandsOf(origin));
+        }
     }
 
     /** That other tasks have added to a collection goes without saying. */
@@ -198,7 +194,7 @@ final class Derivation {
                 step,
                 " was set" + words.at(origin) + actor
                         + guard.map(each -> ", because " + each.text(words)).orElse(""));
-        guard.ifPresent(each -> follow(each.operands(), true));
+        guard.ifPresent(each -> pending.addAll(each.operands()));
     }
 
     private static List<Step> operandsOf(Step origin) {
@@ -217,7 +213,16 @@ final class Derivation {
         if (step.isChange()) {
             return "The new value " + StepWords.value(step);
         }
-        return (shown.contains(step) ? "" : "Earlier, ") + StepWords.code(step) + " (" + StepWords.value(step) + ")";
+        boolean isElsewhere = !step.node().isEmpty()
+                && starts.stream().noneMatch(start -> start.node().equals(step.node()));
+        // A variable's step is its assignment. A collection that is filled after that had other contents at its use.
+        boolean isOutdated = step.is(Kind.VARIABLE)
+                && step.object().stream()
+                        .flatMap(object -> object.accesses().stream())
+                        .anyMatch(access -> access.isChange() && access.id() > step.id());
+        return (isElsewhere ? step.node() + "'s " : "")
+                + StepWords.code(step)
+                + (isOutdated ? "" : " (" + StepWords.value(step) + ")");
     }
 
     private static String on(Step origin, Step use) {

@@ -151,6 +151,7 @@ public final class Why {
     private List<Step> reportGuard(Step step, String action) {
         Optional<Condition> guard = Condition.guardOf(step)
                 .map(Condition::of)
+                .filter(each -> !each.isFailedAttemptAt(step))
                 .flatMap(each -> step.isChange() ? each.onState() : Optional.of(each));
         guard.ifPresent(each -> facts.decide(step.node() + " " + action + " because " + each.text(words)));
         return guard.map(Condition::operands).orElse(List.of());

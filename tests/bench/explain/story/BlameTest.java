@@ -91,7 +91,15 @@ class BlameTest {
     }
 
     /** @param cited the source lines, each as {@code File.java:27} */
-    private record Explanation(String cause, List<String> cited, List<String> printed) {}
+    private record Explanation(String cause, List<String> cited, List<String> printed) {
+        /** Returns the text from the heading on, as one line. */
+        String diagnosis() {
+            return printed.stream()
+                    .dropWhile(line -> !line.matches("  (Why|Seen): .*"))
+                    .map(String::strip)
+                    .collect(Collectors.joining(" "));
+        }
+    }
 
     static List<Case> cases() throws IOException {
         return Matrix.covering(
@@ -116,17 +124,15 @@ class BlameTest {
                 faulty.shown(), howShown(faulty.blamedLines(), faulty.node().getFileName(), explanation), printed);
     }
 
-    /** The text below the trace names each quoted line, and without a decision it has no arrow and gives no order. */
+    /** The text below the trace names each quoted line, and without a decision it quotes none and gives no order. */
     private static void assertBlamesOnlyWhatItShows(Explanation explanation) {
-        String text = explanation.printed().stream()
-                .dropWhile(line -> !line.matches("  (Why|Seen): .*"))
-                .map(String::strip)
-                .collect(Collectors.joining(" "));
+        String text = explanation.diagnosis();
         for (String place : explanation.cited()) {
             String line = place.substring(place.indexOf(':') + 1);
             assertTrue(text.contains(place) || text.matches(".*\\bline " + line + "\\b.*"), place + " in " + text);
         }
         assertFalse(text.matches("Seen: .*( --> | Advice: (?!Usually )).*"), text);
+        assertTrue(explanation.cited().isEmpty() || !text.startsWith("Seen: "), text);
     }
 
     private static String howShown(Set<String> faultyLines, Path mainFile, Explanation explanation) {
@@ -140,11 +146,18 @@ class BlameTest {
         if (explanation.cited().stream().anyMatch(faultyLines::contains)) {
             return "quoted";
         }
-        boolean isInRow = PrintedTrace.in(explanation.printed()).rows().stream()
-                .flatMap(row -> PLACE.matcher(row).results())
+        if (explanation.diagnosis().startsWith("Seen: ") && names(explanation.diagnosis(), faultyLines, mainFile)) {
+            return "named";
+        }
+        String rows = String.join("\n", PrintedTrace.in(explanation.printed()).rows());
+        return names(rows, faultyLines, mainFile) ? "row" : "no";
+    }
+
+    private static boolean names(String text, Set<String> lines, Path mainFile) {
+        return PLACE.matcher(text)
+                .results()
                 .map(place -> place.group().replace("line ", mainFile + ":"))
-                .anyMatch(faultyLines::contains);
-        return isInRow ? "row" : "no";
+                .anyMatch(lines::contains);
     }
 
     /** One bug can show up in several ways, so this takes the first seed that fails with the expected anomaly. */
