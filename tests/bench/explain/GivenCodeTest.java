@@ -15,7 +15,7 @@ import workshop.Workspace;
 class GivenCodeTest {
     @Test
     @FullRun
-    void quotesTheFaultyLineOfACopiedDesign(@TempDir Path temp) throws IOException {
+    void namesTheFaultyLineOfACopiedDesign(@TempDir Path temp) throws IOException {
         Workspace workspace = Setup.run(Path.of(""), temp.resolve("workspace")).workspace();
         Path file = Design.named("5b-list-cas", workspace.catalog(), Path.of(""))
                 .orElseThrow()
@@ -24,6 +24,6 @@ class GivenCodeTest {
         Files.writeString(file, Files.readString(file).replace("offset++", "offset += 2"));
 
         Check.line("check --strict --rate 200 --time-limit 1 --seed 1", file)
-                .failsWith("poll-skip", "came from `offset + 2`", "| for (int offset =");
+                .failsWith("poll-skip", "came from `offset + 2`");
     }
 }
