@@ -35,7 +35,7 @@ public record Recipe(String page, String name, Kind kind, String command) {
         /** Further columns for the chapter's tables. The command writes them to the file of its {@link Experiments}. */
         EXPERIMENTS("experiments"),
         /** A plot and a table of the command's runs; see {@link RunPictures}. */
-        PLOT("growth", "losses", "offsets", "over-time", "reads", "waits"),
+        PLOT("growth", "load", "losses", "offsets", "over-time", "reads", "waits"),
         /** The explanation, the diagram and the report of a failing run, in {@code docs/measured/failures}. */
         FAILURE("replay"),
         /** A transcript of the command, for {@code :output-NAME:}. */

@@ -21,6 +21,7 @@ public final class RunPictures {
             return new Growth(checks.output("score", words, "--json").json());
         }
         return switch (recipe.name()) {
+            case "load" -> UnderLoad.of(checks.output("score", words, "--json").json());
             case "waits" -> waits(words);
             case "reads" -> new Reads(history(words));
             case "offsets" -> new Offsets(history(words), seconds(words));

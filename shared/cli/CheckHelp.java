@@ -31,7 +31,7 @@ final class CheckHelp {
             new Group(
                     "The cluster and its clients",
                     "--workload --node-count --concurrency --rate --time-limit --latency --latency-dist --topology"
-                            + " --key-count --max-txn-length --max-writes-per-key --client"),
+                            + " --service-time --key-count --max-txn-length --max-writes-per-key --client"),
             new Group(
                     "What fails a run", "--official --strict --availability --consistency-models --limit --disk-quota"),
             new Group("After a failure", "--save-test --debug --debug-port --no-story"),

@@ -114,8 +114,10 @@ final class MaelstromCommand extends Verb {
             throw new UserError(
                     "Maelstrom has no " + workload + " workload. Use check, with --processes for real processes.");
         }
-        if (given.contains(Arguments.DISK_QUOTA)) {
-            throw new UserError("Maelstrom has no " + Arguments.DISK_QUOTA + ". Remove it, or use check.");
+        for (String option : List.of(Arguments.DISK_QUOTA, Arguments.SERVICE_TIME)) {
+            if (given.contains(option)) {
+                throw new UserError("Maelstrom has no " + option + ". Remove it, or use check.");
+            }
         }
         WHOLE_NUMBERS.forEach(option -> RunOptions.of(given)
                 .value(option)

@@ -1,5 +1,6 @@
 package cli;
 
+import bench.run.Arguments;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
@@ -33,6 +34,7 @@ import workshop.notebook.Notebook;
         footer = {
             "  score --compare first,src/Stage3d.java     a kept version and your file",
             "  score src/Stage3d.java --sweep INTERVAL    other values of a constant",
+            "  score 5b 5c --sweep rate=1000..50000 --service-time 0.05    under load",
             "  score --notebook                           a page for each solved stage",
             "  score 3d --quick                           our solution and its variants"
         },
@@ -68,9 +70,10 @@ final class ScoreCommand extends Verb {
             names = "--sweep",
             paramLabel = "NAME[=VALUES]",
             split = ",",
-            description = "Vary a constant in a copy of the node, or the run's rate, nodes, latency or time-limit."
-                    + " Give values (INTERVAL=100,250ms,1s), a range in steps of 1, 2, 5 (nodes=2..50), or only a"
-                    + " constant's name, for six values around its present one.")
+            description = "Vary a constant in a copy of the node, or the run's rate, nodes, latency or time-limit. Give"
+                    + " values (INTERVAL=100,250ms,1s), a range in steps of 1, 2, 5 (nodes=2..50), or only a"
+                    + " constant's name, for six values around its present one. With rate, requests arrive on time"
+                    + " however slow the replies are, and a plot shows the highest rate that each node sustains.")
     private List<String> swept = List.of();
 
     @Option(
@@ -113,6 +116,9 @@ final class ScoreCommand extends Verb {
 
     @Mixin
     private ScoreFiles files;
+
+    @Mixin
+    private Arguments arguments;
 
     @Override
     public Integer call() throws SourceProblem {
@@ -166,7 +172,7 @@ final class ScoreCommand extends Verb {
         if (namesOnlyStages && swept.isEmpty() && !processes) {
             files.open(Stamp.of(spec), List.of());
             Stream<Stage> named = words.stream().flatMap(word -> Stage.find(word).stream());
-            new ScoreSession(scoring(true), builder, runs, files, out())
+            new ScoreSession(scoring(true), givenOptions(), builder, runs, files, out())
                     .scoreStages(words.isEmpty() ? Stage.ALL : named.toList(), givenSeeds == null);
             return;
         }
@@ -174,7 +180,7 @@ final class ScoreCommand extends Verb {
         var finder = new Entrants(NodeNames.in(() -> workspace));
         List<Entrant> entrants = compared.isEmpty() ? finder.listed(words) : finder.compared(compared, words);
         files.open(Stamp.of(spec), entrants.stream().map(Entrant::file).toList());
-        var session = new ScoreSession(scoring(false), builder, runs, files, out());
+        var session = new ScoreSession(scoring(false), givenOptions(), builder, runs, files, out());
         if (swept.isEmpty()) {
             session.compare(entrants, givenSeeds == null);
         } else {
@@ -187,6 +193,10 @@ final class ScoreCommand extends Verb {
         if (files.keeps() && (!namesOnlyStages || processes)) {
             throw new UserError("--keep stores the simulated table of a whole stage: leave out "
                     + (compared.isEmpty() ? "--keep" : "--compare"));
+        }
+        if (files.keeps() && !givenOptions().isEmpty()) {
+            throw new UserError("--keep stores the table of the official runs: leave out "
+                    + givenOptions().getFirst());
         }
         if (!compared.isEmpty() && program.program().isPresent()) {
             throw new UserError("--compare takes programs itself, as in --compare 3c,./node: leave out --bin");

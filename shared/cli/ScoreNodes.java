@@ -3,9 +3,11 @@ package cli;
 import bench.check.ProcessRunner;
 import bench.check.Subject;
 import bench.check.Target;
+import bench.run.ProcessFaults;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
+import bench.support.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,10 +30,15 @@ record ScoreNodes(boolean asProcesses, List<String> programArguments) implements
                 return Subject.simulated(target, source);
             }
         }
+        try {
+            entrant.trials(List.of()).forEach(trial -> ProcessFaults.restrict(trial, entrant.options()));
+        } catch (IllegalArgumentException e) {
+            throw new UserError(entrant.file() + " runs as processes, but " + e.getMessage());
+        }
         var command = new ArrayList<>(BinCommand.command(entrant.file()));
         if (!entrant.isSource()) {
             command.addAll(programArguments);
         }
-        return new Subject(target, ProcessRunner.of(command, List.of(), Optional::empty, target.trials(List.of())));
+        return new Subject(target, ProcessRunner.of(command, List.of(), Optional::empty, entrant.trials(List.of())));
     }
 }

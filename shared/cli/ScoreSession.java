@@ -30,20 +30,29 @@ import score.SweepArgument;
 import score.Sweeps;
 import workshop.notebook.Notebook;
 
-/** Measures and prints for {@code score}. If it is interrupted, it still prints and writes what is finished. */
-record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles files, PrintWriter out) {
+/**
+ * Measures and prints for {@code score}. If it is interrupted, it still prints and writes what is finished.
+ *
+ * @param options the options of {@code check} that change every run
+ */
+record ScoreSession(
+        Scoring scoring, List<String> options, NodeBuilder builder, Runs runs, ScoreFiles files, PrintWriter out) {
     /**
      * Scores each stage's solution with all its variants.
      *
      * @param addsSeeds whether to run more seeds where the chapter needs them, or partitions decide the cost
      */
     void scoreStages(List<Stage> stages, boolean addsSeeds) throws SourceProblem {
+        var entrants = new LinkedHashMap<Stage, List<Entrant>>(); // Impossible options are refused before any run.
+        for (Stage stage : stages) {
+            entrants.put(stage, underOptions(Entrant.of(stage, Repository.root())));
+        }
         var done = new ArrayList<Scores.OfStage>();
         try {
             for (Stage stage : stages) {
                 var rows = new LinkedHashMap<Entrant, Row>();
                 try {
-                    for (Entrant entrant : Entrant.of(stage, Repository.root())) {
+                    for (Entrant entrant : entrants.get(stage)) {
                         rows.put(entrant, scoring.measure(entrant, builder.build(entrant), runs));
                     }
                     if (addsSeeds) {
@@ -52,7 +61,7 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
                     }
                 } finally {
                     if (!rows.isEmpty()) {
-                        done.add(Scores.OfStage.of(stage, marked(rows)));
+                        done.add(Scores.OfStage.of(stage, options, marked(rows)));
                         print(scores(List.of(done.getLast())).body(Markup.TERMINAL));
                     }
                 }
@@ -64,6 +73,10 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
                 finish(scores(done));
             }
         }
+    }
+
+    private List<Entrant> underOptions(List<Entrant> entrants) {
+        return entrants.stream().map(entrant -> entrant.under(options)).toList();
     }
 
     /** An interruption can leave some rows with more seeds than others. */
@@ -109,7 +122,7 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
     /** Builds every node first, so that one that does not compile is reported at once. */
     private Map<Entrant, Subject> build(List<Entrant> entrants) throws SourceProblem {
         var subjects = new LinkedHashMap<Entrant, Subject>();
-        for (Entrant entrant : entrants) {
+        for (Entrant entrant : underOptions(entrants)) {
             subjects.put(entrant, builder.build(entrant));
         }
         return subjects;
@@ -117,7 +130,7 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
 
     private Paper comparisons(Map<Stage, SequencedMap<Entrant, Row>> rows) {
         List<Scores.OfStage> stages = rows.entrySet().stream()
-                .map(entry -> Scores.OfStage.of(entry.getKey(), marked(entry.getValue())))
+                .map(entry -> Scores.OfStage.of(entry.getKey(), options, marked(entry.getValue())))
                 .toList();
         List<Row> first = stages.getFirst().rows();
         boolean isPair = stages.size() == 1 && first.size() == 2;
@@ -125,7 +138,7 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
         return new Comparisons(new Scores(scoring.seeds(), scoring.faultSeeds(), stages, deltas));
     }
 
-    /** @param notebook stores the sweeps of constants in its workspace's files */
+    /** @param notebook stores the sweeps of constants and of the rate in its workspace's files */
     void sweep(List<Entrant> entrants, List<SweepArgument> arguments, Optional<Notebook> notebook)
             throws SourceProblem {
         var plan = new ArrayList<Sweep>(); // An impossible sweep is refused before the first one runs.
@@ -134,6 +147,7 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
                         arguments.forEach(argument -> plan.add(new Sweep(entrant, subject, argument))));
         var done = new ArrayList<Sweeps.OfAnswer>();
         var sweeps = new Sweeps(scoring.seeds(), done);
+        var ofRate = new LinkedHashMap<Entrant, Sweeps.OfAnswer>();
         try {
             for (Sweep planned : plan) {
                 var soFar = new ArrayList<Sweeps.OfAnswer>();
@@ -143,12 +157,21 @@ record ScoreSession(Scoring scoring, NodeBuilder builder, Runs runs, ScoreFiles 
                     if (!soFar.isEmpty()) {
                         done.add(soFar.getLast());
                         print(done.getLast().text(Markup.TERMINAL));
-                        notebook.map(book -> book.save(done.getLast())).ifPresent(this::print);
+                        if (done.getLast().variesRate()) {
+                            ofRate.put(planned.entrant(), done.getLast());
+                        } else {
+                            notebook.map(book -> book.save(done.getLast())).ifPresent(this::print);
+                        }
                     }
                 }
                 files.writeSoFar(sweeps);
             }
         } finally {
+            if (!ofRate.isEmpty()) {
+                print(sweeps.comparison(Markup.TERMINAL));
+                notebook.flatMap(book -> book.saveLoad(ofRate, scoring.seeds(), arguments))
+                        .ifPresent(this::print);
+            }
             if (!done.isEmpty()) {
                 finish(sweeps);
             }

@@ -88,6 +88,11 @@ final class Searching {
      * @throws UserError where a search is to strike with what it cannot
      */
     List<Trial> runs(Target target, List<Trial> trials) {
+        if (simulatorOption().isPresent()
+                && trials.getFirst().options().serviceTime().isPositive()) {
+            throw new UserError(
+                    simulatorOption().get() + " chooses when each message is handled. Remove it, or --service-time.");
+        }
         if (search) requireStriking(target, trials.getFirst().options().faults());
         if (schedule == null) return trials;
         try {

@@ -62,7 +62,7 @@ public record ConstantAxis(Entrant entrant, TunedNode node, Constant constant, L
         var steps = new ArrayList<Sweep.Step>();
         for (BigDecimal value : values) {
             Subject subject = build(builder, folder.resolve(String.valueOf(steps.size())), value);
-            steps.add(new Sweep.Step(value, List.of(), Judged.Request.of(entrant, subject)));
+            steps.add(new Sweep.Step(value, entrant.options(), Judged.Request.of(entrant, subject)));
         }
         return steps;
     }
@@ -86,6 +86,6 @@ public record ConstantAxis(Entrant entrant, TunedNode node, Constant constant, L
                 constant.value(),
                 seeds,
                 asProcesses,
-                entrant.stage().runs().getFirst().with(List.of()).limits()));
+                Judged.trials(entrant).getFirst().limits()));
     }
 }

@@ -5,6 +5,7 @@ import bench.checker.Anomaly;
 import bench.gallery.Exhibit;
 import bench.gallery.Variant;
 import bench.run.Stage;
+import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.SourceProblem;
 import bench.workload.Options;
@@ -16,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import sim.fault.Fault;
 
 /**
@@ -23,8 +25,13 @@ import sim.fault.Fault;
  *
  * @param name its name in tables
  * @param header what the course knows about it; empty for a user's node
+ * @param options the options of {@code check} that change each of its runs
  */
-public record Entrant(String name, Stage stage, Path file, Optional<Header> header) {
+public record Entrant(String name, Stage stage, Path file, Optional<Header> header, List<String> options) {
+    public Entrant(String name, Stage stage, Path file, Optional<Header> header) {
+        this(name, stage, file, header, List.of());
+    }
+
     /**
      * What a variant's header says.
      *
@@ -134,12 +141,12 @@ public record Entrant(String name, Stage stage, Path file, Optional<Header> head
     }
 
     public Entrant named(String other) {
-        return new Entrant(other, stage, file, header);
+        return new Entrant(other, stage, file, header, options);
     }
 
     /** Returns this node as a solution of another stage with the same task. */
     public Entrant as(Stage other) {
-        return new Entrant(name, other, file, header);
+        return new Entrant(name, other, file, header, options);
     }
 
     public static boolean isSameFile(Path one, Path other) {
@@ -151,7 +158,27 @@ public record Entrant(String name, Stage stage, Path file, Optional<Header> head
     }
 
     Entrant copiedTo(Path copy) {
-        return new Entrant(name, stage, copy, header);
+        return new Entrant(name, stage, copy, header, options);
+    }
+
+    /**
+     * Returns this node with its runs changed by these options.
+     *
+     * @throws bench.support.UserError if its stage cannot run with them
+     */
+    public Entrant under(List<String> given) {
+        Target.requireMeaning(given, target().trials(given));
+        return new Entrant(name, stage, file, header, given);
+    }
+
+    /** Returns its options followed by more, which win. */
+    List<String> optionsWith(List<String> more) {
+        return Stream.concat(options.stream(), more.stream()).toList();
+    }
+
+    /** Returns the stage's runs under its options, and under more. */
+    public List<Trial> trials(List<String> more) {
+        return target().trials(optionsWith(more));
     }
 
     public Target target() {

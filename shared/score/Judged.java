@@ -6,6 +6,7 @@ import bench.check.Plan;
 import bench.check.Subject;
 import bench.plan.Phase;
 import bench.run.Outcome;
+import bench.run.ProcessFaults;
 import bench.run.Trial;
 import bench.run.Verdict;
 import java.util.ArrayList;
@@ -18,8 +19,19 @@ import java.util.List;
  * @param others the result of the further runs that {@code check} makes, if they found anything
  */
 record Judged(List<CheckResult> official, List<CheckResult> others) {
-    /** @param hasOtherRuns whether the node also gets the small runs and stress runs of {@code check} */
-    record Request(Subject subject, List<Trial> trials, boolean hasOtherRuns) {
+    /**
+     * @param options those that the user gave
+     * @param hasOtherRuns whether the node also gets the small runs and stress runs of {@code check}
+     */
+    record Request(Subject subject, List<Trial> trials, List<String> options, boolean hasOtherRuns) {
+        Request {
+            if (subject.runsAsProcesses()) {
+                trials = trials.stream()
+                        .map(trial -> ProcessFaults.restrict(trial, options))
+                        .toList();
+            }
+        }
+
         /**
          * A user's node gets the other runs, so that a bug cannot pass for a saving. The gallery has made those of the
          * course's nodes, whose headers name what it found.
@@ -28,6 +40,7 @@ record Judged(List<CheckResult> official, List<CheckResult> others) {
             return new Request(
                     subject,
                     Judged.trials(entrant),
+                    entrant.options(),
                     entrant.isUsers() && subject.simulator().isPresent());
         }
 
@@ -49,7 +62,7 @@ record Judged(List<CheckResult> official, List<CheckResult> others) {
         }
 
         private Plan otherRuns() {
-            Plan check = Plan.of(CheckRequest.of(subject, List.of()));
+            Plan check = Plan.of(CheckRequest.of(subject, options));
             return new Plan(
                     check.request(),
                     check.batches().stream()
@@ -59,7 +72,7 @@ record Judged(List<CheckResult> official, List<CheckResult> others) {
     }
 
     static List<Trial> trials(Entrant entrant) {
-        return entrant.target().trials(List.of());
+        return entrant.trials(List.of());
     }
 
     Verdict verdict() {

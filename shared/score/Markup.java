@@ -42,6 +42,11 @@ public enum Markup {
                 .replaceAll(match -> "&#" + match.group().codePointAt(0) + ";");
     }
 
+    /** Like {@link #literal}, but a terminal shows all of the text. */
+    String sentence(String text) {
+        return this == TERMINAL ? Excerpt.escaped(text) : literal(text);
+    }
+
     /** @param path relative, with slashes */
     public String link(String path, String name) {
         String target = UNSAFE_IN_LINK.matcher(path).replaceAll(match -> percentEncoded(match.group()));
@@ -84,6 +89,12 @@ public enum Markup {
     public String commandLine(String quoted) {
         String line = Excerpt.escaped(quoted);
         return this == ASCIIDOC ? "[source,shell]\n----\n" + line + "\n----\n" : "    " + line + "\n";
+    }
+
+    /** Returns lines in a font of fixed width. They are indented, so that none can be markup. */
+    String preformatted(List<String> rows) {
+        String indent = this == TERMINAL ? "" : "    ";
+        return lines(rows.stream().map(row -> (indent + row).stripTrailing()));
     }
 
     /** Whether a table can be shown without wrapping its cells. */

@@ -2,7 +2,6 @@ package score;
 
 import bench.check.Subject;
 import bench.run.Limits;
-import bench.run.Stage;
 import bench.run.Trial;
 import bench.support.UserError;
 import bench.workload.Options;
@@ -16,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The values of one option of a stage's first run. */
 record OptionAxis(List<Sweep.Step> steps) implements Sweep.Axis {
-    /** A run with more operations is shortened, unless its length is what the sweep varies. */
+    /** A run with more operations is shortened, unless the user gives its length or sweeps it. */
     private static final int MAX_OPERATIONS = 20_000;
 
     /** A client waits for each reply, which takes at least a simulated millisecond. */
@@ -25,23 +24,26 @@ record OptionAxis(List<Sweep.Step> steps) implements Sweep.Axis {
     private static final Pattern RANGE = Pattern.compile("(\\d{1,7})(?:\\.\\.(\\d{1,7}))?");
 
     /** @throws UserError if a range is malformed, or the stage cannot run with one of its values */
-    static OptionAxis of(Stage stage, Subject subject, RunOption option, List<String> ranges) {
+    static Sweep.Axis of(Entrant entrant, Subject subject, RunOption option, List<String> ranges) {
+        if (entrant.options().contains(option.flag())) {
+            throw new UserError("--sweep varies " + option.word() + " already: leave out " + option.flag());
+        }
         if (ranges.isEmpty()) {
             throw notARange(option.word());
         }
         var values = new TreeSet<BigDecimal>();
         ranges.forEach(range -> values.addAll(values(option, range)));
-        Stage.Official run = stage.runs().getFirst();
-        if (option == RunOption.NODES && run.with(List.of()).options().nodeCount() == 1) {
-            throw new UserError("stage " + stage.id() + " has a single node: sweep rate instead of nodes");
+        if (option == RunOption.NODES
+                && Judged.trials(entrant).getFirst().options().nodeCount() == 1) {
+            throw new UserError("stage " + entrant.stage().id() + " has a single node: sweep rate instead of nodes");
         }
-        try {
-            return new OptionAxis(values.stream()
-                    .map(value -> step(run, subject, option, Constant.plain(value)))
-                    .toList());
-        } catch (IllegalArgumentException e) {
-            throw new UserError(e.getMessage());
+        List<BigDecimal> plain = values.stream().map(Constant::plain).toList();
+        if (option == RunOption.RATE) {
+            return new RateAxis(entrant, subject, plain);
         }
+        return new OptionAxis(plain.stream()
+                .map(value -> step(entrant, subject, option, value))
+                .toList());
     }
 
     private static List<BigDecimal> values(RunOption option, String range) {
@@ -66,17 +68,20 @@ record OptionAxis(List<Sweep.Step> steps) implements Sweep.Axis {
                 + " with whole numbers of up to seven digits.");
     }
 
-    private static Sweep.Step step(Stage.Official run, Subject subject, RunOption option, BigDecimal value) {
+    private static Sweep.Step step(Entrant entrant, Subject subject, RunOption option, BigDecimal value) {
         var arguments = new ArrayList<>(List.of(option.flag(), value.toPlainString()));
-        Options asked = run.with(arguments).options();
+        Options asked = entrant.trials(arguments).getFirst().options();
         double rate = Math.min(asked.rate(), MAX_RATE_PER_CLIENT * asked.concurrency());
-        if (option != RunOption.TIME_LIMIT && rate * asked.timeLimit().toSeconds() > MAX_OPERATIONS) {
+        boolean hasGivenLength = entrant.optionsWith(arguments).contains(RunOption.TIME_LIMIT.flag());
+        if (!hasGivenLength && rate * asked.timeLimit().toSeconds() > MAX_OPERATIONS) {
             arguments.addAll(List.of(RunOption.TIME_LIMIT.flag(), String.valueOf(MAX_OPERATIONS / rate)));
         }
-        Trial official = run.with(List.of());
-        Options options = run.with(arguments).options();
-        Trial trial = subject.target().trials(arguments).getFirst().with(limits(official, options));
-        return new Sweep.Step(value, arguments, new Judged.Request(subject, List.of(trial), false));
+        Trial varied = entrant.trials(arguments).getFirst();
+        Trial trial = varied.with(limits(Judged.trials(entrant).getFirst(), varied.options()));
+        return new Sweep.Step(
+                value,
+                entrant.optionsWith(arguments),
+                new Judged.Request(subject, List.of(trial), entrant.options(), false));
     }
 
     /** The limits on latency grow with a slower network. The limit on messages holds only for the official run. */

@@ -4,6 +4,7 @@ import static bench.support.Grid.number;
 
 import bench.run.Stage;
 import bench.support.Grid;
+import bench.support.Shell;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +34,16 @@ public record Scores(
      */
     public record OfStage(String stage, String title, String arguments, List<Row> rows, List<Published> published) {
         public static OfStage of(Stage stage, List<Row> rows) {
-            return new OfStage(
-                    stage.id(), stage.title(), stage.runs().getFirst().arguments(), rows, Published.of(stage.id()));
+            return of(stage, List.of(), rows);
+        }
+
+        /** Published figures are from the official run, so they are left out if options change it. */
+        public static OfStage of(Stage stage, List<String> options, List<Row> rows) {
+            String arguments = (stage.runs().getFirst().arguments() + " " + Shell.line(options)).strip();
+            if (options.isEmpty()) {
+                return new OfStage(stage.id(), stage.title(), arguments, rows, Published.of(stage.id()));
+            }
+            return new OfStage(stage.id(), stage.title() + ", with " + Shell.line(options), arguments, rows, List.of());
         }
 
         public Stream<Grid> grids() {

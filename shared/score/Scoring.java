@@ -7,7 +7,6 @@ import bench.run.Durability;
 import bench.run.Excuse;
 import bench.run.Proof;
 import bench.run.RunOptions;
-import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
 import bench.source.NodeSource;
@@ -49,7 +48,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
 
     /** @throws Runs.Stopped if {@code runs} is stopped */
     public Row measure(Entrant entrant, Subject subject, Runs runs) throws SourceProblem {
-        Trial first = entrant.stage().runs().getFirst().with(List.of());
+        Trial first = Judged.trials(entrant).getFirst();
         boolean isSimulated = subject.simulator().isPresent();
         int faultRuns = isSimulated ? Fault.STANDARD.size() * faultSeeds(first.options()) : 0;
         Judged.Request request = Judged.Request.of(entrant, subject);
@@ -135,7 +134,6 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
 
     /** Adds each fault in turn to the stage's last run, which is the one with partitions if any has them. */
     private Map<Fault, Verdict> underFaults(Entrant entrant, Subject subject, Judged judged, Runs runs) {
-        Stage.Official last = entrant.stage().runs().getLast();
         List<String> claimed = entrant.header().orElse(Entrant.Header.NONE).survives();
         var verdicts = new EnumMap<Fault, Verdict>(Fault.class);
         for (Fault fault : Fault.STANDARD) {
@@ -154,7 +152,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
             verdicts.put(Fault.CRASH, Verdict.FAIL);
         }
         // The stage's own partitions are longer than the fault's, so failing those counts.
-        if (last.with(List.of()).options().partition()
+        if (lastRun(entrant, List.of()).options().partition()
                 && judged.official().getLast().verdict() == Verdict.FAIL) {
             verdicts.put(Fault.PARTITION, Verdict.FAIL);
         }
@@ -176,7 +174,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
     }
 
     private static Trial lastRun(Entrant entrant, List<String> options) {
-        return entrant.target().trials(options).getLast();
+        return entrant.trials(options).getLast();
     }
 
     /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */

@@ -7,6 +7,7 @@ import bench.run.Trial;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Folders;
+import bench.support.Shell;
 import bench.support.UserError;
 import bench.workload.Options;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,9 +28,18 @@ public final class Sweep {
     private final Axis axis;
 
     /** What a sweep varies. */
-    sealed interface Axis permits ConstantAxis, OptionAxis {
+    sealed interface Axis permits ConstantAxis, OptionAxis, RateAxis {
         /** @param folder holds any copies of the node until the sweep ends */
         List<Step> steps(NodeBuilder builder, Path folder) throws IOException, SourceProblem;
+
+        /**
+         * Returns the step to measure next, or nothing at the end.
+         *
+         * @param done the rows so far, in the order of their values
+         */
+        default Optional<Step> next(List<Step> steps, List<Sweeps.Row> done) {
+            return steps.stream().skip(done.size()).findFirst();
+        }
 
         /** Describes the constant, if the axis is one. */
         default Optional<Sweeps.Varied> varied(int seeds, boolean asProcesses) {
@@ -45,8 +56,12 @@ public final class Sweep {
         this.subject = subject;
         this.name = argument.name();
         this.axis = RunOption.named(name)
-                .<Axis>map(option -> OptionAxis.of(entrant.stage(), subject, option, argument.values()))
+                .<Axis>map(option -> OptionAxis.of(entrant, subject, option, argument.values()))
                 .orElseGet(() -> ConstantAxis.of(entrant, argument));
+    }
+
+    public Entrant entrant() {
+        return entrant;
     }
 
     /**
@@ -74,15 +89,18 @@ public final class Sweep {
         int runCount =
                 steps.stream().mapToInt(step -> step.request.runCount(seeds)).sum();
         try (var _ = runs.begin(name, runCount)) {
-            for (Step step : steps) {
-                rows.add(row(step, step.request.run(seeds, runs)));
+            Optional<Step> step = axis.next(steps, rows);
+            while (step.isPresent()) {
+                rows.add(row(step.get(), step.get().request.run(seeds, runs)));
+                rows.sort(Comparator.comparing(Sweeps.Row::value));
                 listener.accept(result(rows, seeds));
+                step = axis.next(steps, rows);
             }
         }
         for (Sweeps.Row candidate : result(rows, seeds).candidates()) {
             int index = rows.indexOf(candidate);
             Subject tuned = steps.get(index).request.subject();
-            CheckResult check = runs.runUnderBar("check", CheckRequest.of(tuned, List.of()));
+            CheckResult check = runs.runUnderBar("check", CheckRequest.of(tuned, entrant.options()));
             rows.set(index, candidate.checkedBy(check));
             listener.accept(result(rows, seeds));
             if (rows.get(index).isRight()) {
@@ -93,7 +111,7 @@ public final class Sweep {
 
     private Sweeps.OfAnswer result(List<Sweeps.Row> rows, int seeds) {
         Optional<Sweeps.Varied> varied = axis.varied(seeds, subject.runsAsProcesses());
-        String suffix = varied.isEmpty() && subject.runsAsProcesses() ? " (processes)" : "";
+        String suffix = varied.isEmpty() && subject.runsAsProcesses() ? Sweeps.AS_PROCESSES : "";
         return new Sweeps.OfAnswer(entrant.stage().id(), entrant.name() + suffix, name, varied.orElse(null), rows);
     }
 
@@ -103,13 +121,14 @@ public final class Sweep {
         Options options = axis instanceof OptionAxis ? asServed(trial.options(), samples) : trial.options();
         return new Sweeps.Row(
                 step.value,
-                String.join(" ", step.arguments),
+                Shell.line(step.arguments),
                 judged.verdict().word(),
                 judged.problem(),
                 Cost.of(samples),
                 Bound.serverMessagesPerOp(options, trial.limits()),
                 samples,
-                null);
+                null,
+                axis instanceof RateAxis ? Throughput.of(judged.measured()) : null);
     }
 
     /** If clients fell behind the requested rate, fewer operations share the messages that no design can save. */

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param seeds how many of each run
  */
 public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
+    /** Follows the name of a node that ran in real time. */
+    static final String AS_PROCESSES = " (processes)";
+
     /**
      * One sweep of one node.
      *
@@ -39,7 +42,26 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
         }
 
         public String text(Markup markup) {
-            return new SweepTable(this, markup).text();
+            return variesRate() ? new LoadTables(markup).text(this) : new SweepTable(this, markup).text();
+        }
+
+        public OfAnswer named(String name) {
+            return new OfAnswer(stage, name + (ranAsProcesses() ? AS_PROCESSES : ""), dimension, constant, rows);
+        }
+
+        /** Whether an option was swept in real time. A constant has {@link Varied#asProcesses}. */
+        public boolean ranAsProcesses() {
+            return answer.endsWith(AS_PROCESSES);
+        }
+
+        /** Returns the options under which a constant was swept, quoted for a shell. */
+        public String givenOptions() {
+            return rows.isEmpty() ? "" : rows.getFirst().arguments();
+        }
+
+        /** Whether its runs were open loops. */
+        public boolean variesRate() {
+            return !rows.isEmpty() && rows.stream().allMatch(row -> row.load() != null);
         }
 
         /** Returns the values worth recommending, with the fewest messages first. None is, if all send as many. */
@@ -114,6 +136,7 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
      * @param problem the first failure; empty if there is none
      * @param boundPerOp the {@link Bound} on server messages per operation
      * @param strict null unless the value was about to be recommended
+     * @param load null unless the rate is swept
      */
     public record Row(
             BigDecimal value,
@@ -123,13 +146,15 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
             Cost cost,
             double boundPerOp,
             Samples bySeed,
-            @JsonInclude(JsonInclude.Include.NON_NULL) Strict strict) {
+            @JsonInclude(JsonInclude.Include.NON_NULL) Strict strict,
+            @JsonInclude(JsonInclude.Include.NON_NULL) Throughput load) {
         /** A row may come from a damaged file, or from an older one. */
         public Row {
             Stream.of(value, verdict, problem, cost.serverMsgsPerOp()).forEach(Objects::requireNonNull);
             StoredVerdict current = new StoredVerdict(verdict, problem).migrated();
             verdict = current.verdict();
             problem = current.problem();
+            arguments = Objects.requireNonNullElse(arguments, "");
             bySeed = Objects.requireNonNullElse(bySeed, Samples.NONE);
         }
 
@@ -142,13 +167,19 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
             return passes() && problem.isEmpty();
         }
 
+        /** A node that gives wrong results sustains nothing. */
+        public boolean sustainsRate() {
+            return load.keptUp() && problem.isEmpty();
+        }
+
         double messages() {
             return cost.serverMsgsPerOp().mean();
         }
 
         Row checkedBy(CheckResult check) {
             String found = score.Row.problemOf(check.anomalies());
-            return new Row(value, arguments, check.verdict().word(), found, cost, boundPerOp, bySeed, Strict.of(check));
+            return new Row(
+                    value, arguments, check.verdict().word(), found, cost, boundPerOp, bySeed, Strict.of(check), load);
         }
     }
 
@@ -159,22 +190,42 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
 
     @Override
     public String body(Markup markup) {
-        return Markup.join(sweeps.stream().map(sweep -> sweep.text(markup)).toList());
+        return Markup.join(
+                Stream.concat(sweeps.stream().map(sweep -> sweep.text(markup)), Stream.of(comparison(markup)))
+                        .toList());
+    }
+
+    public List<OfAnswer> ofRate() {
+        return sweeps.stream().filter(OfAnswer::variesRate).toList();
+    }
+
+    /** Returns the plot and the table that compare the sweeps of the rate, or nothing if there are none. */
+    public String comparison(Markup markup) {
+        if (ofRate().isEmpty()) {
+            return "";
+        }
+        return Markup.join(List.of(
+                markup.section(new LoadTables(markup).capacities(ofRate())),
+                markup.preformatted(new TextPlot(ofRate()).lines())));
     }
 
     @Override
     public String legend() {
-        return sweeps.stream()
-                .map(sweep -> sweep.constant() == null ? legendOfOptions() : SweepTable.method(seeds))
-                .distinct()
-                .collect(Collectors.joining("\n"));
+        return sweeps.stream().map(this::legend).distinct().collect(Collectors.joining("\n"));
+    }
+
+    private String legend(OfAnswer sweep) {
+        if (sweep.variesRate()) {
+            return LoadTables.method(seeds, sweep);
+        }
+        return sweep.constant() == null ? legendOfOptions() : SweepTable.method(seeds);
     }
 
     private String legendOfOptions() {
         return """
-            Each row is the stage's first official run with one option changed. Seeds per row: %d.
-            The stage's latency limits apply. On a slower network they grow in proportion.
-            Unless its length is swept, a run is shortened to about 20,000 operations.
+            Each row is the stage's first run, under your options, with one option changed. Seeds per row: %d.
+            Without options of yours, the stage's latency limits apply. On a slower network they grow in proportion.
+            Unless its length is given or swept, a run is shortened to about 20,000 operations.
             Clients wait for replies and may fall behind the requested rate. The bound uses the rate that they reached.\
             """.formatted(seeds);
     }

@@ -59,15 +59,14 @@ public final class Cluster<N extends Node> {
     private int clientCount;
     private long startNanos;
 
-    Cluster(long seed, List<String> ids, Latency latency, Trace trace, Function<String, ? extends N> factory) {
-        var randomness = new Randomness(seed);
+    Cluster(Engine.Config config, Latency latency, Trace trace, Function<String, ? extends N> factory) {
+        var randomness = new Randomness(config.seed());
         this.trace = trace;
         this.time = new VirtualTime(randomness.stream("ties"), trace);
-        this.engine = new Engine(
-                new Engine.Config(seed, ids), time, TimedTransport.simulated(time, latency, randomness), trace);
+        this.engine = new Engine(config, time, TimedTransport.simulated(time, latency, randomness), trace);
         this.monitor = new Monitor(engine, trace);
         this.network = new ClusterNetwork(this, engine);
-        this.clientCount = ids.size(); // the first clients send init
+        this.clientCount = config.nodeIds().size(); // the first clients send init
         engine.createServersWith(id -> {
             servers.put(id, new SimulatedServer<>(engine, id, () -> requireNew(factory.apply(id), id)));
             return servers.get(id);

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import node.Node;
+import sim.engine.Engine;
 import sim.engine.Envelope;
 import sim.engine.Latency;
 import sim.event.Trace;
@@ -30,12 +31,14 @@ import sim.service.Services;
  */
 public final class Simulator implements AutoCloseable {
     private static final int MAX_NODES = 1_000;
+    private static final Duration MAX_SERVICE_TIME = Duration.ofSeconds(1);
 
     private final long seed;
     private final Supplier<Trace> traces;
     private final RandomGenerator random;
     private final List<Cluster<?>> clusters = new ArrayList<>();
     private Latency latency = Latency.NONE;
+    private Duration serviceTime = Duration.ZERO;
 
     /** Creates a simulator whose clusters record all events apart from changes of state. */
     public Simulator(long seed) {
@@ -70,6 +73,20 @@ public final class Simulator implements AutoCloseable {
     }
 
     /**
+     * Limits the capacity of later clusters: each node and each store takes this long for a message, while the others
+     * queue. The default is zero, for no limit.
+     *
+     * @throws IllegalArgumentException if the time is negative or above one second
+     */
+    public Simulator serviceTime(Duration perMessage) {
+        if (perMessage.isNegative() || perMessage.compareTo(MAX_SERVICE_TIME) > 0) {
+            throw new IllegalArgumentException("the service time must be between 0 and 1 s, but it is " + perMessage);
+        }
+        serviceTime = perMessage;
+        return this;
+    }
+
+    /**
      * Starts and initialises the nodes n0, n1 and so on.
      *
      * @param factory creates a new node for every start and restart
@@ -85,7 +102,7 @@ public final class Simulator implements AutoCloseable {
     public <N extends Node> Cluster<N> clusterOf(List<String> ids, Function<String, ? extends N> factory) {
         requireValidSize(ids.size());
         requireValidIds(ids);
-        var cluster = new Cluster<N>(seed, ids, latency, traces.get(), factory);
+        var cluster = new Cluster<N>(new Engine.Config(seed, ids, serviceTime), latency, traces.get(), factory);
         clusters.add(cluster);
         cluster.start();
         return cluster;

@@ -62,6 +62,7 @@ final class OptionLine {
         values.put("--time-limit", seconds(options.timeLimit()));
         values.put("--latency", number(options.latencyMillis()));
         values.put("--latency-dist", options.latencyDist().name().toLowerCase(Locale.ROOT));
+        values.put(Arguments.SERVICE_TIME, number(options.serviceTime().toNanos() / 1e6));
         values.put("--nemesis", words(nemesisFaults(options).stream()));
         values.put("--nemesis-interval", seconds(options.nemesisInterval()));
         values.put("--faults", words(options.faults().stream().filter(fault -> !isOfNemesis(fault, options))));

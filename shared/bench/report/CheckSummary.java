@@ -164,6 +164,7 @@ public record CheckSummary(
                 byKind.putIfAbsent(kind, "in seed " + outcome.seed() + ", " + Excerpt.kept(remark));
             }
         }
+        RateNote.of(result).ifPresent(note -> byKind.put("rate", note));
         List<String> aboutLoad = result.verdict() == Verdict.PASS ? result.remarks() : List.of();
         return Stream.concat(byKind.values().stream(), aboutLoad.stream()).toList();
     }

@@ -14,7 +14,7 @@ public final class Excerpt {
     private Excerpt() {}
 
     /** As much of {@code text} as a file of results has room for. */
-    static String kept(String text) {
+    public static String kept(String text) {
         return shortened(text, CHARACTERS_KEPT - TAIL);
     }
 

@@ -76,6 +76,10 @@ public final class RunOrigin {
         if (run.rate() != official.rate() || !run.timeLimit().equals(official.timeLimit())) {
             differences.add(RunDescription.load(run));
         }
+        if (!run.serviceTime().equals(official.serviceTime())) {
+            differences.add("a service time of "
+                    + RunDescription.plain(run.serviceTime().toNanos() / 1e6) + " ms");
+        }
         if (run.keyCount() != null && !run.keyCount().equals(official.keyCount())) {
             differences.add(Plural.count(run.keyCount(), "key") + " at a time");
         }

@@ -31,7 +31,13 @@ public final class Arguments {
     /** An option that Maelstrom does not have. */
     public static final String DISK_QUOTA = "--disk-quota";
 
-    private static final int MOST_THREADS = 10_000;
+    /** Another option that Maelstrom does not have. */
+    public static final String SERVICE_TIME = "--service-time";
+
+    public static final int MOST_THREADS = 10_000;
+
+    private static final double MIN_SERVICE_MILLIS = 0.001;
+
     /** Building a parser takes about as long as a tiny run, so all runs share one. Each use resets its values. */
     private static final Arguments PARSED = new Arguments();
 
@@ -75,6 +81,14 @@ public final class Arguments {
             converter = LatencyDistName.class,
             completionCandidates = LatencyDistNames.class)
     private LatencyDist latencyDist = LatencyDist.CONSTANT;
+
+    @Option(
+            names = SERVICE_TIME,
+            paramLabel = "MILLIS",
+            description = "How long a node or a store takes to handle one message, such as 0.05. Other messages queue"
+                    + " meanwhile. Only in the simulator. Default: 0, for unlimited capacity.")
+    @Range(most = 1_000)
+    private double serviceMillis = 0;
 
     @Option(
             names = "--nemesis",
@@ -265,6 +279,11 @@ public final class Arguments {
                 "--workload",
                 workload,
                 "one of " + String.join(", ", Workloads.names()));
+        require(
+                serviceMillis == 0 || serviceMillis >= MIN_SERVICE_MILLIS,
+                SERVICE_TIME,
+                serviceMillis,
+                "0, or at least " + MIN_SERVICE_MILLIS + " milliseconds");
         var faults = faults();
         var nemesisFaults = nemesisFaults();
         boolean partition = nemesisFaults.contains(Fault.PARTITION) && !faults.contains(Fault.PARTITION);
@@ -289,6 +308,8 @@ public final class Arguments {
                 maxTxnLength,
                 maxWritesPerKey,
                 diskQuotaKib,
+                Duration.ofNanos(Math.round(serviceMillis * 1e6)),
+                false,
                 List.of());
     }
 

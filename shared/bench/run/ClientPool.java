@@ -10,11 +10,13 @@ import bench.workload.Options;
 import bench.workload.Workload;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import node.RpcError;
 import sim.engine.Engine;
 
@@ -27,7 +29,7 @@ final class ClientPool<A> {
     private final Consumer<Op<A>> observer;
     private final Liveness liveness;
     private final long originNanos;
-    private final List<ClientThread> threads = new ArrayList<>();
+    private final Map<Integer, ClientThread> threads = new HashMap<>();
     private final List<Op<A>> ops = new ArrayList<>();
     private final Map<String, Long> excused = new TreeMap<>();
 
@@ -44,6 +46,7 @@ final class ClientPool<A> {
         private int process;
         private String clientId;
         private Client<A> client;
+        private Optional<RpcError> failure = Optional.empty();
 
         ClientThread(int index) {
             this.index = index;
@@ -79,10 +82,14 @@ final class ClientPool<A> {
         this.liveness = new Liveness(engine, options.latencyMillis(), timeoutFactor);
         this.idsUsed = new int[options.nodeCount() + options.concurrency()];
         Arrays.fill(idsUsed, 0, options.nodeCount(), 1); // for the init messages
-        for (int index = 0; index < options.concurrency(); index++) {
-            threads.add(new ClientThread(index));
+        if (!options.isOpenLoop()) { // An open loop needs few of the thousands that it may have.
+            IntStream.range(0, options.concurrency()).forEach(this::thread);
         }
         this.originNanos = engine.loop().nanoTime();
+    }
+
+    private ClientThread thread(int index) {
+        return threads.computeIfAbsent(index, ClientThread::new);
     }
 
     /** Returns an id for a client that initialises or sets up {@code node}. An added node shares another's sequence. */
@@ -115,7 +122,7 @@ final class ClientPool<A> {
     }
 
     void moveClients(String from, String to) {
-        for (ClientThread thread : threads) {
+        for (ClientThread thread : threads.values()) {
             if (thread.server.equals(from)) {
                 thread.server = to;
             }
@@ -124,7 +131,8 @@ final class ClientPool<A> {
 
     /** Starts an operation on an idle thread. */
     void start(int threadIndex, A action, Runnable whenCompleted) {
-        ClientThread thread = threads.get(threadIndex);
+        ClientThread thread = thread(threadIndex);
+        thread.failure = Optional.empty();
         Op<A> invocation = record(thread, Op.Type.INVOKE, action, null);
         engine.recorder().invoked(invocation.index(), thread.clientId, thread.server);
         engine.loop().after(0, () -> {
@@ -150,6 +158,7 @@ final class ClientPool<A> {
                 countMalformed(attempt.node(), invocation, e);
             }
             liveness.failed(attempt, e, client.isExpectedRefusal(e));
+            thread.failure = client.isExpectedRefusal(e) ? Optional.empty() : Optional.of(e);
             boolean hadNoEffect = (e.isDefinite() && client.believesErrors()) || client.changesNothing(action);
             record(thread, hadNoEffect ? Op.Type.FAIL : Op.Type.INFO, action, Op.error(e));
             if (engine.faults().log().wasOut(attempt.node(), startNanos)) {
@@ -203,15 +212,20 @@ final class ClientPool<A> {
     }
 
     int process(int thread) {
-        return threads.get(thread).process;
+        return thread(thread).process;
     }
 
     String clientId(int thread) {
-        return threads.get(thread).clientId;
+        return thread(thread).clientId;
+    }
+
+    /** Returns the error of a thread's latest operation, unless a working node may give it, as for a failed cas. */
+    Optional<RpcError> failure(int thread) {
+        return thread(thread).failure;
     }
 
     boolean hasClient(String clientId) {
-        return threads.stream().anyMatch(thread -> thread.clientId.equals(clientId));
+        return threads.values().stream().anyMatch(thread -> thread.clientId.equals(clientId));
     }
 
     /** Returns the time on the history's clock. */

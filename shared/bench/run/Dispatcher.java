@@ -37,6 +37,7 @@ final class Dispatcher<A> {
 
     private Runnable onIdleThread = () -> {};
     private int nextInTurn;
+    private Optional<OpenLoopLoad<A>> openLoop = Optional.empty();
 
     Dispatcher(Engine engine, Workload<A> workload, Trial trial) {
         this.engine = engine;
@@ -66,7 +67,17 @@ final class Dispatcher<A> {
 
     /** Starts generated operations for this long, and waits for the last one. */
     void generate(Duration limit) {
-        await(done -> generateUntil(clients.elapsedNanos() + limit.toNanos(), done));
+        if (options.isOpenLoop()) {
+            openLoop = Optional.of(new OpenLoopLoad<>(engine, options, generator, clients));
+            await(openLoop.get()::start);
+        } else {
+            await(done -> generateUntil(clients.elapsedNanos() + limit.toNanos(), done));
+        }
+    }
+
+    /** Returns the load of an open loop, once it has begun. */
+    Optional<OpenLoopLoad<A>> openLoop() {
+        return openLoop;
     }
 
     private void generateUntil(long endNanos, Runnable done) {
@@ -156,8 +167,8 @@ final class Dispatcher<A> {
         long startNanos = clients.elapsedNanos();
         LongSupplier clock = () -> (long) ((clients.elapsedNanos() - startNanos) / waitFactor.getAsDouble());
         clients.beginFinalPhase();
-        idle.clear();
         List<Integer> order = shuffledThreads();
+        order.forEach(idle::clear);
         lastThread.ifPresent(last -> order.sort(Comparator.comparing(last::equals)));
         await(done -> {
             order.forEach(thread -> continueFinalPhase(thread, clock));
@@ -169,7 +180,9 @@ final class Dispatcher<A> {
     private List<Integer> shuffledThreads() {
         RandomGenerator ranks = engine.randomness().stream("final order");
         var byRank = new TreeMap<Long, Integer>();
-        for (int thread = 0; thread < options.concurrency(); thread++) {
+        int readers =
+                options.isOpenLoop() ? Math.min(options.nodeCount(), options.concurrency()) : options.concurrency();
+        for (int thread = 0; thread < readers; thread++) {
             byRank.put(ranks.nextLong(), thread);
         }
         return new ArrayList<>(byRank.values());

@@ -29,7 +29,9 @@ final class Engines {
     static Engine seeded(Supplier<? extends Node> nodes, Trial trial, long seed, Recorder recorder) {
         var randomness = new Randomness(seed);
         var time = new VirtualTime(randomness.stream("ties"), recorder);
-        Transport transport = TimedTransport.simulated(time, latency(trial.options()), randomness);
+        Transport transport = trial.options().isOpenLoop()
+                ? TimedTransport.warm(time, latency(trial.options()), randomness)
+                : TimedTransport.simulated(time, latency(trial.options()), randomness);
         return withNodes(new Engine(config(trial, seed, false), time, transport, recorder), nodes, trial);
     }
 
@@ -72,7 +74,12 @@ final class Engines {
         Options options = trial.options();
         double operations = options.rate() * options.timeLimit().toSeconds();
         return new Engine.Config(
-                seed, options.nodeIds(), OptionalDouble.of(operations), trial.areStoresCurrent(), clientsCountFromOne);
+                seed,
+                options.nodeIds(),
+                OptionalDouble.of(operations),
+                trial.areStoresCurrent(),
+                clientsCountFromOne,
+                options.serviceTime());
     }
 
     private static Latency latency(Options options) {

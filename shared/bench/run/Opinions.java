@@ -105,10 +105,35 @@ public final class Opinions {
     static <A> Outcome outcome(long seed, WorkloadRun<A> run) {
         FaultSchedule faults = run.appliedFaults();
         History<A> history = run.history();
-        // The beginning of a run would understate the latencies, because the slow values have not arrived yet.
-        Findings findings = run.endedOverBudget() ? Findings.of(List.of(), null) : check(run, history, faults);
-        var judged = new Opinions(run, findings, new OperationCounts(history));
-        return new Outcome(seed, history, judged.opinion(), judged.stats(), run.log(), Optional.empty(), faults);
+        var judged = new Opinions(run, findings(run, history, faults), new OperationCounts(history));
+        Outcome.Stats stats = run.openLoop()
+                .map(OpenLoopLoad::stats)
+                .orElseGet(() -> judged.stats(run.busiest().map(busiest -> LoadStats.ClosedLoop.of(history, busiest))));
+        return new Outcome(seed, history, judged.opinion(), stats, run.log(), Optional.empty(), faults);
+    }
+
+    private static <A> Findings findings(WorkloadRun<A> run, History<A> history, FaultSchedule faults) {
+        if (run.endedOverBudget()) {
+            // The beginning of a run would understate the latencies, because the slow values have not arrived yet.
+            return Findings.of(List.of(), null);
+        }
+        if (run.abandonedLoad()) {
+            return Findings.of(List.of(), "the nodes did not sustain the rate");
+        }
+        Findings found = check(run, history, faults);
+        if (run.openLoop().isEmpty() || found.worstLagMillis() == null) {
+            return found;
+        }
+        var load = new History<>(history.ops().subList(0, history.finalPhase()));
+        Double lagOfLoad =
+                run.workload().checker(run.trial().options()).check(load).worstLagMillis();
+        return new Findings(
+                found.anomalies(),
+                found.vacuous(),
+                found.stableLatencyMillis(),
+                lagOfLoad,
+                found.phenomena(),
+                found.undecided());
     }
 
     /** Returns what the workload's checker finds, and then the audit if the run has a task. */
@@ -131,7 +156,7 @@ public final class Opinions {
                 found.undecided());
     }
 
-    private Outcome.Stats stats() {
+    private Outcome.Stats stats(Optional<LoadStats> load) {
         return new Outcome.Stats(
                 counts.invocations(),
                 counts.successes(),
@@ -141,7 +166,8 @@ public final class Opinions {
                 counts.waitedNanos(),
                 traffic.serversByType(),
                 traffic.serverBytes(),
-                traffic.peers());
+                traffic.peers(),
+                load);
     }
 
     private Opinion opinion() {
@@ -153,7 +179,7 @@ public final class Opinions {
             anomalies.addAll(findings.anomalies());
         }
         if (run.endedOverBudget()) {
-            anomalies.add(MessageBudget.anomaly(stats(), trial.limits()));
+            anomalies.add(MessageBudget.anomaly(stats(Optional.empty()), trial.limits()));
         }
         run.engine()
                 .incidents()
@@ -162,7 +188,9 @@ public final class Opinions {
         if (nodesWorked && trial.schedule().isEmpty()) {
             anomalies.addAll(run.unfinishedWork());
         }
-        if (trial.stress().isPresent()) {
+        if (trial.options().isOpenLoop()) { // Its figures say whether the nodes kept up.
+            anomalies.removeIf(anomaly -> !Proof.OVERLAP.proves(anomaly));
+        } else if (trial.stress().isPresent()) {
             anomalies.removeIf(anomaly -> !Proof.SAFETY.proves(anomaly));
             if (nodesWorked) {
                 checkRecovery(trial.stress().get());

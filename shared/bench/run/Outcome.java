@@ -52,6 +52,8 @@ public record Outcome(
      * @param waitedNanos how long clients waited for all {@code oks} together
      * @param serverBytes the total size of {@code serverMessages} as lines of JSON
      * @param peerMessages those of {@code serverMessages} that went from one node to another
+     * @param load is present if the clients' operations were generated, and not scripted. In an open loop, the other
+     *     counts cover the load alone too, and leave out the messages by type and between peers.
      */
     public record Stats(
             long invocations,
@@ -62,7 +64,8 @@ public record Outcome(
             long waitedNanos,
             Map<String, Long> serverMessagesByType,
             long serverBytes,
-            long peerMessages) {
+            long peerMessages,
+            Optional<LoadStats> load) {
         /** The counts of a run whose messages the judge did not carry. */
         public Stats(
                 long invocations,
@@ -71,7 +74,17 @@ public record Outcome(
                 long serverMessages,
                 long busiestNodeMessages,
                 long waitedNanos) {
-            this(invocations, oks, allMessages, serverMessages, busiestNodeMessages, waitedNanos, Map.of(), 0, 0);
+            this(
+                    invocations,
+                    oks,
+                    allMessages,
+                    serverMessages,
+                    busiestNodeMessages,
+                    waitedNanos,
+                    Map.of(),
+                    0,
+                    0,
+                    Optional.empty());
         }
 
         /** Whether two runs have the same counts. A repeated run may still word its messages differently. */
@@ -89,7 +102,8 @@ public record Outcome(
                     waitedNanos,
                     serverMessagesByType,
                     0,
-                    peerMessages);
+                    peerMessages,
+                    load);
         }
     }
 

@@ -19,10 +19,14 @@ public final class ProcessFaults {
      * Returns {@code trial} as processes can run it. For them, {@code --faults all} means all faults that are possible.
      *
      * @param given Maelstrom's options from the command line
-     * @throws IllegalArgumentException if the command line names a fault that is not possible
+     * @throws IllegalArgumentException if the command line names a fault that is not possible, or a service time
      */
     public static Trial restrict(Trial trial, List<String> given) {
         Options options = trial.options();
+        if (options.serviceTime().isPositive()) {
+            throw new IllegalArgumentException(Arguments.SERVICE_TIME + " works only in the simulator, because a"
+                    + " process takes its own time for a message. Remove it.");
+        }
         boolean wantsAll = Collections.indexOfSubList(given, List.of("--faults", "all")) >= 0;
         Set<Fault> possible = EnumSet.noneOf(Fault.class);
         for (Fault fault : options.faults()) {

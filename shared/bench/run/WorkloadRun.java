@@ -34,6 +34,9 @@ final class WorkloadRun<A> {
     /** Replies that took seconds make the kernel's timeout grow, so a lost message can take this long to be resent. */
     private static final Duration QUIET_PERIOD_AFTER_DELAYS = Duration.ofSeconds(40);
 
+    /** Before an open loop, the nodes get this long to elect a leader, or requests would pile up meanwhile. */
+    private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(3);
+
     private static final Duration WAIT_STEP = Duration.ofMillis(250);
 
     /** From this latency on, a message may take as long as a client waits. */
@@ -52,6 +55,7 @@ final class WorkloadRun<A> {
     private List<String> remarks = List.of();
     private Optional<DoubleSupplier> waitFactor = Optional.empty();
     private MessageBudget budget = MessageBudget.UNLIMITED;
+    private Optional<LoadStats.Busiest> busiest = Optional.empty();
     private boolean isComplete;
 
     private WorkloadRun(Engine engine, Workload<A> workload, Trial trial) {
@@ -122,9 +126,15 @@ final class WorkloadRun<A> {
             failToSetUp(e);
             return;
         }
+        if (trial.options().isOpenLoop()) {
+            sleep(TIME_TO_SETTLE);
+        }
         mainPhaseStartNanos = engine.loop().nanoTime();
         labelGroups();
         mainPhase.run();
+        if (abandonedLoad()) {
+            return;
+        }
         if (dispatcher.needsQuietPeriod()) {
             var growth = engine.network().measureGrowth(QUIET_PERIOD);
             waitQuietly();
@@ -223,7 +233,11 @@ final class WorkloadRun<A> {
         if (trial.script().isPresent()) {
             dispatcher.follow(trial.script().get(), options.timeLimit());
         } else {
+            Map<String, Long> before = engine.network().handled();
             dispatcher.generate(options.timeLimit());
+            long nanos = engine.loop().nanoTime() - mainPhaseStartNanos;
+            busiest = Optional.of(
+                    LoadStats.Busiest.between(before, engine.network().handled(), nanos, options));
         }
         nemesis.stop();
     }
@@ -256,9 +270,27 @@ final class WorkloadRun<A> {
         return dispatcher;
     }
 
-    /** Whether a node's failure or the budget ended the run before the clients had their last replies. */
+    Optional<OpenLoopLoad<A>> openLoop() {
+        return dispatcher == null ? Optional.empty() : dispatcher.openLoop();
+    }
+
+    /** Whether the run ended because the nodes did not sustain the rate of its open loop. */
+    boolean abandonedLoad() {
+        return openLoop().filter(OpenLoopLoad::wasAbandoned).isPresent();
+    }
+
+    /** Returns the busiest node or store of a generated load that has ended. */
+    Optional<LoadStats.Busiest> busiest() {
+        return busiest;
+    }
+
+    /** Whether a node's failure, the budget or an overload ended the run before the clients had their last replies. */
     boolean wasCutShort() {
-        return !isComplete && (engine.incidents().hasFailures() || violation().isPresent() || endedOverBudget());
+        return !isComplete
+                && (engine.incidents().hasFailures()
+                        || violation().isPresent()
+                        || endedOverBudget()
+                        || abandonedLoad());
     }
 
     boolean isComplete() {

@@ -78,6 +78,7 @@ public record Conditions(
     public boolean allow(Options run, Options official) {
         return (run.nodeCount() == official.nodeCount() || isStress())
                 && Objects.equals(run.diskQuotaKib(), official.diskQuotaKib())
+                && run.serviceTime().equals(official.serviceTime())
                 && faults.containsAll(run.faults())
                 && (!run.partition() || longestPartitionOf(run).compareTo(longestPartition) <= 0)
                 && (delayMillis(run, official) <= longestDelay.toMillis() || isStress())

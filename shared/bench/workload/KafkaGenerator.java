@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,6 +30,9 @@ import java.util.random.RandomGenerator;
  *
  * <p>Unlike Jepsen's, each thread lists the committed offsets of the newest keys before its final polls. It cannot do
  * so after them, because those polls commit every key again, at the thread's own node.
+ *
+ * <p>In an open loop, a slower design has more clients, and that must not make its work easier. So no client crashes,
+ * and each begins with an assignment, without which its polls would ask for nothing.
  */
 final class KafkaGenerator implements Generator<KafkaAction> {
     private static final int OPS_PER_ASSIGN = 64;
@@ -57,6 +62,8 @@ final class KafkaGenerator implements Generator<KafkaAction> {
 
     private final RandomGenerator random;
     private final int concurrency;
+    private final boolean isOpenLoop;
+    private final Set<Integer> subscribed = new HashSet<>(); // processes, in an open loop
     private final TxnGenerator txns;
     private final Deque<MicroOp> upcoming = new ArrayDeque<>();
     private final Map<String, Long> sent =
@@ -70,18 +77,20 @@ final class KafkaGenerator implements Generator<KafkaAction> {
     KafkaGenerator(Options options, RandomGenerator random) {
         this.random = random;
         this.concurrency = options.concurrency();
+        this.isOpenLoop = options.isOpenLoop();
         this.txns = new TxnGenerator(options, random, Kind.WRITE);
         this.finishes = new Finish[concurrency];
     }
 
     @Override
     public KafkaAction next(int process, long nowNanos) {
-        if (nextCrashNanos <= nowNanos && random.nextBoolean()) {
+        if (!isOpenLoop && nextCrashNanos <= nowNanos && random.nextBoolean()) {
             nextCrashNanos = nowNanos + random.nextDouble() * 2 * CRASH_INTERVAL_NANOS / concurrency;
             return new Crash(null);
         }
         if (upcoming.isEmpty()) upcoming.addAll(txns.next(process, nowNanos).txn());
-        if (random.nextInt(OPS_PER_ASSIGN) == 0) return assign(upcoming.peek());
+        boolean isNew = isOpenLoop && subscribed.add(process);
+        if (isNew || random.nextInt(OPS_PER_ASSIGN) == 0) return assign(upcoming.peek());
         var access = upcoming.poll();
         return access.isRead()
                 ? new Poll(Polled.NOTHING_YET)

@@ -27,6 +27,9 @@ import sim.fault.Fault;
  * @param maxTxnLength the most micro-operations of a transaction
  * @param maxWritesPerKey after so many writes a key is retired for a new one
  * @param diskQuotaKib how much each node's files may hold; null for no limit
+ * @param serviceTime how long a node or a store takes for each message; zero for unlimited capacity
+ * @param isOpenLoop whether requests arrive at the rate however slow the replies are. {@code concurrency} is then the
+ *     most clients that may be opened.
  * @param nodeNames the names that the user gave to the nodes; empty for n0, n1 and so on
  */
 public record Options(
@@ -48,6 +51,8 @@ public record Options(
         int maxTxnLength,
         int maxWritesPerKey,
         Integer diskQuotaKib,
+        Duration serviceTime,
+        boolean isOpenLoop,
         List<String> nodeNames) {
     public enum LatencyDist {
         CONSTANT,
@@ -74,6 +79,20 @@ public record Options(
 
     /** Returns the same run with this name for its workload. */
     public Options withWorkload(String name) {
+        return with(name, nodeNames, isOpenLoop);
+    }
+
+    /** Returns the same run with these names for its nodes. */
+    public Options withNodeNames(List<String> names) {
+        return with(workload, List.copyOf(names), isOpenLoop);
+    }
+
+    /** Returns the same run with requests that do not wait for earlier replies. */
+    public Options asOpenLoop() {
+        return with(workload, nodeNames, true);
+    }
+
+    private Options with(String name, List<String> nodeNames, boolean isOpenLoop) {
         return new Options(
                 name,
                 nodeCount,
@@ -93,31 +112,9 @@ public record Options(
                 maxTxnLength,
                 maxWritesPerKey,
                 diskQuotaKib,
+                serviceTime,
+                isOpenLoop,
                 nodeNames);
-    }
-
-    /** Returns the same run with these names for its nodes. */
-    public Options withNodeNames(List<String> names) {
-        return new Options(
-                workload,
-                nodeCount,
-                concurrency,
-                rate,
-                timeLimit,
-                latencyMillis,
-                latencyDist,
-                partition,
-                nemesisInterval,
-                faults,
-                nemesisFaults,
-                availability,
-                consistencyModels,
-                topology,
-                keyCount,
-                maxTxnLength,
-                maxWritesPerKey,
-                diskQuotaKib,
-                List.copyOf(names));
     }
 
     /** The same run on another scale. */
@@ -163,6 +160,8 @@ public record Options(
                 maxTxnLength,
                 maxWritesPerKey,
                 diskQuotaKib,
+                serviceTime,
+                isOpenLoop,
                 nodeNames);
     }
 }

@@ -1,5 +1,6 @@
 package sim.engine;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -37,15 +38,21 @@ public final class Engine {
      * @param expectedOperations sets the limits on a node's messages; without it they follow the requests so far
      * @param hasLinearizableStores whether seq-kv and lww-kv always show their newest state
      * @param clientsCountFromOne whether clients number their requests as Maelstrom's do, which only a process can see
+     * @param serviceTime how long a node or a store takes for each message; zero for unlimited capacity
      */
     public record Config(
             long seed,
             List<String> nodeIds,
             OptionalDouble expectedOperations,
             boolean hasLinearizableStores,
-            boolean clientsCountFromOne) {
+            boolean clientsCountFromOne,
+            Duration serviceTime) {
         public Config(long seed, List<String> nodeIds) {
-            this(seed, nodeIds, OptionalDouble.empty(), false, false);
+            this(seed, nodeIds, Duration.ZERO);
+        }
+
+        public Config(long seed, List<String> nodeIds, Duration serviceTime) {
+            this(seed, nodeIds, OptionalDouble.empty(), false, false, serviceTime);
         }
     }
 
@@ -86,7 +93,7 @@ public final class Engine {
         this.nodeIds = List.copyOf(config.nodeIds());
         this.initialNodeCount = nodeIds.size();
         this.faults = new FaultInjector(this);
-        this.network = new Network(this, transport);
+        this.network = new Network(this, transport, config.serviceTime());
         this.clients = new Clients(this, config.clientsCountFromOne());
         this.limits = new RunawayLimits(loop, nodeIds.size(), config.expectedOperations());
         this.retryLoops = new RetryLoops(loop::nanoTime, faults.log());

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import node.Loop;
 import sim.event.Recorder;
@@ -26,9 +27,11 @@ public final class Network {
     private final Engine engine;
     private final Loop loop;
     private final Transport transport;
+    private final Duration serviceTime;
     private final Recorder recorder;
     private final FaultInjector faults;
     private final Map<String, Mailbox> mailboxes = new HashMap<>();
+    private final Map<String, ServiceQueue> queues = new HashMap<>();
     private final ObjLongConsumer<Envelope> delivery = this::deliver;
     private final List<Interceptor> interceptors = new ArrayList<>();
     private final Traffic traffic = new Traffic();
@@ -39,18 +42,23 @@ public final class Network {
     private long instantNanos;
     private TrafficGrowth growth; // null until it is measured
 
-    Network(Engine engine, Transport transport) {
+    Network(Engine engine, Transport transport, Duration serviceTime) {
         this.engine = engine;
         this.loop = engine.loop();
         this.transport = transport;
+        this.serviceTime = serviceTime;
         this.recorder = engine.recorder();
         this.faults = engine.faults();
     }
 
     /** Gives {@code endpoint} the messages for {@code id} from now on, in a new mailbox. */
     public void attach(String id, Endpoint endpoint) {
+        Endpoint receiver = Envelope.isClient(id)
+                ? endpoint
+                : queues.computeIfAbsent(id, _ -> new ServiceQueue(loop, serviceTime))
+                        .inFrontOf(endpoint);
         mailboxes.put(
-                id, new Mailbox(loop, endpoint, this::passes, () -> faults.log().heldUp(id)));
+                id, new Mailbox(loop, receiver, this::passes, () -> faults.log().heldUp(id)));
     }
 
     void detach(String id) {
@@ -161,6 +169,13 @@ public final class Network {
     public TrafficGrowth measureGrowth(Duration quietPeriod) {
         growth = new TrafficGrowth(loop.nanoTime(), quietPeriod);
         return growth;
+    }
+
+    /** Returns how many messages each node and each store has handled so far, in the order of their ids. */
+    public Map<String, Long> handled() {
+        var counts = new TreeMap<String, Long>();
+        queues.forEach((id, queue) -> counts.put(id, queue.handled()));
+        return counts;
     }
 
     public Traffic traffic() {

@@ -26,6 +26,12 @@ public final class TimedTransport implements Transport {
         return new TimedTransport(loop, latency, random, new TransitTime(random)::nextNanos);
     }
 
+    /** As {@link #simulated}, but without the warm-up, which would make a run look faster for having more messages. */
+    public static Transport warm(Loop loop, Latency latency, Randomness randomness) {
+        RandomGenerator random = randomness.stream("latency", loop::nanoTime);
+        return new TimedTransport(loop, latency, random, TransitTime.warm(random)::nextNanos);
+    }
+
     /** Returns a transport for real time, in which passing a message on takes time by itself. */
     public static Transport realTime(Loop loop, Latency latency, Randomness randomness) {
         return new TimedTransport(loop, latency, randomness.stream("latency", loop::nanoTime), () -> 0);

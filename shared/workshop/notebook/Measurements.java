@@ -21,7 +21,7 @@ import workshop.Workspace;
 
 /**
  * A folder of stored measurements: {@code 3d.json} as {@code score --json} writes it, and {@code 3d-sweeps.json} as
- * {@code score --sweep --json} does. Each also has a {@code version}.
+ * {@code score --sweep --json} does. {@code 3d-load.json} has a {@link LoadSweep}. Each also has a {@code version}.
  *
  * @param warnings receives a line for each damaged file of scores, which counts as missing
  */
@@ -94,6 +94,22 @@ record Measurements(Path folder, Consumer<String> warnings) {
         return sweepsFile(stage).read().map(SweepsFile::sweeps).orElse(List.of());
     }
 
+    private StoredJson<LoadSweep> loadFile(Stage stage) {
+        return new StoredJson<>(folder.resolve(stage.id() + "-load.json"), LoadSweep.class);
+    }
+
+    /** @throws UserError if its file is damaged */
+    Optional<LoadSweep> load(Stage stage) {
+        return loadFile(stage).read();
+    }
+
+    /** Returns whether it replaced an earlier one. */
+    boolean writeLoad(Stage stage, LoadSweep sweep) {
+        boolean replaces = load(stage).isPresent();
+        loadFile(stage).write(sweep);
+        return replaces;
+    }
+
     /**
      * Extends or replaces an earlier sweep of the same constant in the same file.
      *
@@ -111,17 +127,19 @@ record Measurements(Path folder, Consumer<String> warnings) {
         earlier.ifPresent(sweeps::remove);
         sweeps.add(
                 position,
-                earlier.filter(other -> hasSameMethod(other.constant(), sweep.constant()))
+                earlier.filter(other -> hasSameMethod(other, sweep))
                         .map(other -> merged(other, sweep))
                         .orElse(sweep));
         sweepsFile(sweep.stage())
                 .write(new SweepsFile(StoredJson.VERSION, sweep.constant().seeds(), sweeps));
-        return earlier.filter(other -> !hasSameMethod(other.constant(), sweep.constant()))
-                .isPresent();
+        return earlier.filter(other -> !hasSameMethod(other, sweep)).isPresent();
     }
 
-    private static boolean hasSameMethod(Sweeps.Varied one, Sweeps.Varied other) {
+    private static boolean hasSameMethod(Sweeps.OfAnswer earlier, Sweeps.OfAnswer later) {
+        Sweeps.Varied one = earlier.constant();
+        Sweeps.Varied other = later.constant();
         return one.fingerprint().equals(other.fingerprint())
+                && earlier.givenOptions().equals(later.givenOptions())
                 && one.seeds() == other.seeds()
                 && one.asProcesses() == other.asProcesses();
     }

@@ -23,12 +23,15 @@ import score.Entrant;
 import score.NodeBuilder;
 import score.Origin;
 import score.Row;
+import score.RunOption;
 import score.Runs;
 import score.Scoring;
+import score.SweepArgument;
 import score.Sweeps;
 import workshop.KeptVersion;
 import workshop.Progress;
 import workshop.ProjectPaths;
+import workshop.StoredJson;
 import workshop.Workspace;
 import workshop.judge.Build;
 import workshop.watch.WatchedProgram;
@@ -54,19 +57,62 @@ public final class Notebook {
     /** Stores a sweep of a constant in one of the workspace's versions, and returns a note for the learner. */
     public String save(Sweeps.OfAnswer sweep) {
         var versions = new Versions(workspace, Stage.find(sweep.stage()).orElseThrow());
-        Optional<Entrant> version = versions.inJava().stream()
-                .filter(each -> sweep.constant() != null
-                        && Entrant.isSameFile(
-                                each.file(), Path.of(sweep.constant().file())))
-                .findFirst();
+        Optional<Entrant> version =
+                Optional.ofNullable(sweep.constant()).flatMap(constant -> versions.at(Path.of(constant.file())));
         if (version.isEmpty()) {
-            return "Your notebook keeps only sweeps of a constant in an exercise or a kept version, so not this one.\n";
+            return "Your notebook keeps only sweeps of a constant or the rate, in an exercise or a kept version, so"
+                    + " not this one.\n";
         }
         boolean hasReplaced = measured.add(versions.attributed(sweep, version.get()), versions::relocated);
-        return "Saved. To put it on your page for this stage, run: " + launcher() + " score --notebook\n"
+        return saved()
                 + (hasReplaced
                         ? "It replaces your earlier sweep of this constant, which had other code or options.\n"
                         : "");
+    }
+
+    private String saved() {
+        return "Saved. To put it on your page for this stage, run: " + launcher() + " score --notebook\n";
+    }
+
+    /**
+     * Stores a sweep of the rate for the stage of its first version, in the place of any earlier one. It keeps the curves
+     * of that stage's versions and of the course's designs.
+     *
+     * @return a note for the learner, or nothing if none of the nodes is a version
+     */
+    public Optional<String> saveLoad(Map<Entrant, Sweeps.OfAnswer> sweeps, int seeds, List<SweepArgument> swept) {
+        Optional<Entrant> first = sweeps.keySet().stream()
+                .filter(node ->
+                        new Versions(workspace, node.stage()).at(node.file()).isPresent())
+                .findFirst();
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        var versions = new Versions(workspace, first.get().stage());
+        var curves = new ArrayList<LoadSweep.Curve>();
+        sweeps.forEach((node, sweep) -> curve(node, sweep, versions).ifPresent(curves::add));
+        var options = new ArrayList<>(first.get().options());
+        swept.stream()
+                .filter(argument -> RunOption.named(argument.name()).equals(Optional.of(RunOption.RATE)))
+                .forEach(rates ->
+                        options.addAll(List.of("--sweep", rates.name() + "=" + String.join(",", rates.values()))));
+        options.addAll(List.of("--seeds", String.valueOf(seeds)));
+        if (sweeps.values().stream().allMatch(Sweeps.OfAnswer::ranAsProcesses)) {
+            options.add("--processes");
+        }
+        boolean replaces =
+                measured.writeLoad(versions.stage(), new LoadSweep(StoredJson.VERSION, seeds, options, curves));
+        return Optional.of(saved() + (replaces ? "It replaces your earlier sweep of the rate.\n" : ""));
+    }
+
+    private static Optional<LoadSweep.Curve> curve(Entrant node, Sweeps.OfAnswer sweep, Versions versions) {
+        if (!node.isUsers()) {
+            boolean isSolution = node.name().equals(node.stage().id());
+            return Optional.of(new LoadSweep.Curve(node.name() + (isSolution ? "-solution" : ""), "", sweep));
+        }
+        return versions.at(node.file())
+                .flatMap(version -> versions.hashOfCode(version)
+                        .map(hash -> new LoadSweep.Curve(versions.pathOf(version), hash, sweep)));
     }
 
     /**

@@ -2,6 +2,7 @@ package workshop.notebook;
 
 import bench.report.Excerpt;
 import bench.support.Grid;
+import bench.support.Shell;
 import bench.support.WordWrap;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,8 @@ import workshop.watch.SourceWatcher;
 import workshop.watch.WatchedProgram;
 
 /** The generated part of a stage's page. It has no includes, which GitHub does not follow. */
-record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<FirstFailure> failure) {
+record StagePage(
+        StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<LoadSweep> load, Optional<FirstFailure> failure) {
     /** A task says that messages overtake each other too, so a reader would take the fault for that. */
     private static final String REORDERING = " Under reordering, a message can be up to 5 s late.";
 
@@ -53,6 +55,7 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
         blocks.add(tradeOffs(plots));
         blocks.add(folded("Method, and how to repeat these figures", method(), addedFaults(), commands()));
         sweeps.forEach(sweep -> blocks.add(sweep(sweep, plots)));
+        load.ifPresent(sweep -> blocks.add(sweep.text(results.versions(), plots)));
         return Markup.join(blocks);
     }
 
@@ -72,7 +75,7 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
                         "[subs=specialchars]\n....\n" + trace + "....\n");
     }
 
-    private static String folded(String title, String... blocks) {
+    static String folded(String title, String... blocks) {
         return "." + title + "\n[%collapsible]\n====\n" + Markup.join(List.of(blocks)) + "====\n";
     }
 
@@ -245,7 +248,8 @@ record StagePage(StageResults results, List<Sweeps.OfAnswer> sweeps, Optional<Fi
                 .forEach((subject, svg) -> blocks.add(
                         plots.add(sweep.dimension() + "-" + subject, "The " + subject + " at each value", svg)));
         String method = SweepTable.method(sweep.constant().seeds()) + " A hollow point fails.\n";
-        blocks.add(folded("How to repeat this sweep", method, MARKUP.command(commandOf(sweep))));
+        String command = (Shell.line(commandOf(sweep)) + " " + sweep.givenOptions()).strip();
+        blocks.add(folded("How to repeat this sweep", method, MARKUP.commandLine(command)));
         return Markup.join(blocks);
     }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -154,6 +155,29 @@ record Versions(Workspace workspace, Stage stage) {
     Sweeps.OfAnswer attributed(Sweeps.OfAnswer sweep, Entrant version) {
         Sweeps.Varied constant = sweep.constant().in(pathOf(version));
         return new Sweeps.OfAnswer(sweep.stage(), version.name(), sweep.dimension(), constant, sweep.rows());
+    }
+
+    /** Returns the version that is this file. */
+    Optional<Entrant> at(Path file) {
+        return inJava().stream()
+                .filter(version -> Entrant.isSameFile(version.file(), file))
+                .findFirst();
+    }
+
+    /** Returns a hash of a version's code that does not depend on where its file is, or nothing if that is unreadable. */
+    Optional<String> hashOfCode(Entrant version) {
+        try {
+            return Optional.of(Fingerprint.of(new NodeSource(version.file(), codeOf(NodeSource.read(version.file())))));
+        } catch (SourceProblem e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns a version with this {@link #hashOfCode}, and of several the one at {@code path}. */
+    Optional<Entrant> withCode(String hash, String path) {
+        return inJava().stream()
+                .filter(version -> hashOfCode(version).equals(Optional.of(hash)))
+                .max(Comparator.comparing(version -> pathOf(version).equals(path)));
     }
 
     /** Returns its path in the workspace, with slashes. */

@@ -87,6 +87,7 @@ public final class WriteUp {
     public void requireReadable(Stage stage) {
         measured.rows(stage);
         measured.sweeps(stage.id());
+        measured.load(stage);
     }
 
     private Optional<StageResults> results(Stage stage) {
@@ -110,7 +111,7 @@ public final class WriteUp {
         Optional<FirstFailure> failure = FirstFailure.of(workspace, versions.exercise())
                 .or(() -> FirstFailure.of(workspace.programs(), versions.exercise()));
         var plots = new PlotFiles(file.getParent(), results.stage());
-        String part = new StagePage(results, sweeps, failure).text(plots);
+        String part = new StagePage(results, sweeps, measured.load(results.stage()), failure).text(plots);
         var outline = new Outline(versions.exercise());
         Draft text = new GeneratedPart(file, Markup.ASCIIDOC)
                 .draft(outline.opening(), part, outline.closing(), outline::finish);

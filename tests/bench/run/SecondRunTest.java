@@ -10,6 +10,7 @@ import bench.source.SourceProblem;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import node.Node;
 import org.junit.jupiter.api.Test;
@@ -29,10 +30,12 @@ final class SecondRunTest {
 
     @Test
     void maySendMessagesOfOtherSizes() {
-        var once = new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("gossip", 2L), 80, 2);
+        var once = new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("gossip", 2L), 80, 2, Optional.empty());
 
-        assertTrue(once.hasSameCounts(new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("gossip", 2L), 81, 2)));
-        assertFalse(once.hasSameCounts(new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("digest", 2L), 80, 2)));
+        assertTrue(
+                once.hasSameCounts(new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("gossip", 2L), 81, 2, Optional.empty())));
+        assertFalse(
+                once.hasSameCounts(new Outcome.Stats(1, 1, 4, 2, 2, 9, Map.of("digest", 2L), 80, 2, Optional.empty())));
     }
 
     @Test

@@ -141,6 +141,29 @@ class NotebookTest {
     }
 
     @Test
+    void aSweepOfTheRateFollowsItsCodeUntilThatChanges() throws IOException {
+        String options = "--service-time 10 --time-limit 2 --sweep rate=20,50 --seeds 1";
+        Check.line("score first 1-solution " + options + " --workspace", workspace)
+                .passesWith("Saved.");
+        Files.delete(workspace.resolve("src/Stage1.java"));
+        Files.createDirectory(workspace.resolve(".workshop"));
+        Files.move(workspace.resolve("versions/1/first"), workspace.resolve("versions/1/renamed"));
+        refresh().passes();
+
+        assertContains(
+                read("notebook/1.adoc"),
+                "== Under load",
+                "image::1-load.svg",
+                "renamed/Stage1.java 1-solution " + options);
+        assertContains(read("notebook/1-load.svg"), "renamed");
+        assertFalse(read("notebook/1.adoc").contains("has changed since"));
+
+        write("versions/1/renamed/Stage1.java", ECHO.replace("repeat(COPIES)", "repeat(COPIES + 0)"));
+        refresh().passes();
+        assertContains(read("notebook/1.adoc"), "has changed since this sweep");
+    }
+
+    @Test
     @FullRun
     void anInterruptedRefreshKeepsWhatIsFinished() throws IOException {
         write("src/Stage1.java", ECHO.replace("COPIES = 1", "COPIES = 2"));

@@ -1,0 +1,34 @@
+package site;
+
+import java.util.List;
+import node.Json;
+import score.LoadTables;
+import score.Markup;
+import score.Sweeps;
+import score.plot.LoadPlot;
+import tools.jackson.databind.JsonNode;
+
+/** Shows the wait against the offered rate. Its table has each rate of one design, or the highest of several. */
+record UnderLoad(List<Sweeps.OfAnswer> sweeps) implements RunPicture {
+    /** @param document the output of {@code score --sweep rate=... --json} */
+    static UnderLoad of(JsonNode document) {
+        List<Sweeps.OfAnswer> sweeps =
+                Json.MAPPER.treeToValue(document, Sweeps.class).ofRate();
+        if (sweeps.isEmpty()) {
+            throw new BrokenBook(List.of("a :load: plot shows a sweep of the rate: add --sweep rate=MIN..MAX"));
+        }
+        return new UnderLoad(sweeps);
+    }
+
+    @Override
+    public String svg() {
+        return new LoadPlot(sweeps).svg();
+    }
+
+    @Override
+    public String table() {
+        var tables = new LoadTables(Markup.ASCIIDOC);
+        var grid = sweeps.size() == 1 ? tables.rates(sweeps.getFirst()) : tables.capacities(sweeps);
+        return RunPicture.table(grid.header(), grid.rows().stream());
+    }
+}

@@ -1,0 +1,62 @@
+package bench.report;
+
+import static bench.support.Grid.number;
+
+import bench.check.CheckResult;
+import bench.check.Run;
+import bench.run.LoadStats;
+import bench.workload.Options;
+import java.util.Optional;
+import text.Durations;
+import text.Plural;
+
+/** Says when a check achieved less than half of the rate that the user typed, and why. */
+final class RateNote {
+    /** In a run of fewer operations, chance alone can halve their number. */
+    private static final int MIN_OPERATIONS = 20;
+
+    private RateNote() {}
+
+    /** A failure has its own report, unless it may come from the capacity that the user set. */
+    static Optional<String> of(CheckResult result) {
+        if (!result.request().options().has("--rate")) {
+            return Optional.empty();
+        }
+        return result.runs()
+                .filter(run -> run.isMain() && run.trial().stress().isEmpty())
+                .filter(run ->
+                        !run.failed() || run.trial().options().serviceTime().isPositive())
+                .flatMap(run -> of(run).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> of(Run run) {
+        Options options = run.trial().options();
+        double seconds = options.timeLimit().toNanos() / 1e9;
+        double asked = options.rate() * seconds;
+        if (!(run.outcome().stats().load().orElse(null) instanceof LoadStats.ClosedLoop load)
+                || asked < MIN_OPERATIONS
+                || 2 * load.started() >= asked) {
+            return Optional.empty();
+        }
+        return Optional.of(number(
+                "in seed %d, the clients started only %,d of the %,.0f operations that --rate asks for: %s",
+                run.seed(), load.started(), asked, cause(load, options)));
+    }
+
+    private static String cause(LoadStats.ClosedLoop load, Options options) {
+        LoadStats.Busiest busiest = load.busiest();
+        if (busiest.utilisation() >= LoadStats.Busiest.SATURATED) {
+            return number(
+                    "%s was busy %.0f %% of the time, so more clients would only wait longer",
+                    busiest.id(), 100 * busiest.utilisation());
+        }
+        long cycleNanos = options.timeLimit().toNanos() * options.concurrency() / Math.max(1, load.started());
+        return "a client waits for each reply, and the run had %s, which needed %s per operation%s. Raise --concurrency, or use score --sweep rate=%d, whose requests do not wait"
+                .formatted(
+                        Plural.count(options.concurrency(), "client"),
+                        Durations.rounded(cycleNanos),
+                        load.timeouts() > 0 ? " (" + load.timeouts() + " timed out)" : "",
+                        (long) Math.ceil(options.rate()));
+    }
+}
