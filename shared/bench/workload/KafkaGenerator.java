@@ -1,5 +1,7 @@
 package bench.workload;
 
+import java.util.SequencedMap;
+import java.util.Collection;
 import bench.checker.kafka.KafkaAction;
 import bench.checker.kafka.KafkaAction.Assign;
 import bench.checker.kafka.KafkaAction.Crash;
@@ -31,8 +33,8 @@ import java.util.random.RandomGenerator;
  * <p>Unlike Jepsen's, each thread lists the committed offsets of the newest keys before its final polls. It cannot do
  * so after them, because those polls commit every key again, at the thread's own node.
  *
- * <p>In an open loop, a slower design has more clients, and that must not make its work easier. So no client crashes,
- * and each begins with an assignment, without which its polls would ask for nothing.
+ * <p>In an open loop, a slower design has more clients, and that must not change its work. So no client crashes,
+ * each begins with an assignment, and one that catches up takes only the newest keys, however many are outstanding.
  */
 final class KafkaGenerator implements Generator<KafkaAction> {
     private static final int OPS_PER_ASSIGN = 64;
@@ -62,11 +64,12 @@ final class KafkaGenerator implements Generator<KafkaAction> {
 
     private final RandomGenerator random;
     private final int concurrency;
+    private final int keyCount;
     private final boolean isOpenLoop;
     private final Set<Integer> subscribed = new HashSet<>(); // processes, in an open loop
     private final TxnGenerator txns;
     private final Deque<MicroOp> upcoming = new ArrayDeque<>();
-    private final Map<String, Long> sent =
+    private final SequencedMap<String, Long> sent =
             new LinkedHashMap<>(); // highest offsets of keys that were not polled that far
     private final Map<String, Long> polled = new LinkedHashMap<>(); // how far those were polled
     private final Map<String, Long> highest = new LinkedHashMap<>(); // highest offset of every key
@@ -77,6 +80,7 @@ final class KafkaGenerator implements Generator<KafkaAction> {
     KafkaGenerator(Options options, RandomGenerator random) {
         this.random = random;
         this.concurrency = options.concurrency();
+        this.keyCount = TxnGenerator.keyCount(options);
         this.isOpenLoop = options.isOpenLoop();
         this.txns = new TxnGenerator(options, random, Kind.WRITE);
         this.finishes = new Finish[concurrency];
@@ -99,9 +103,15 @@ final class KafkaGenerator implements Generator<KafkaAction> {
 
     private Assign assign(MicroOp access) {
         var keys = new LinkedHashSet<String>();
-        if (random.nextInt(ASSIGNS_PER_CATCH_UP) == 0) keys.addAll(sent.keySet());
+        if (random.nextInt(ASSIGNS_PER_CATCH_UP) == 0) keys.addAll(keysToCatchUpOn());
         keys.add(access.key().toString());
         return new Assign(List.copyOf(keys), false, null);
+    }
+
+    private Collection<String> keysToCatchUpOn() {
+        return isOpenLoop
+                ? sent.sequencedKeySet().reversed().stream().limit(keyCount).toList()
+                : sent.keySet();
     }
 
     @Override
