@@ -24,6 +24,7 @@ import java.util.stream.LongStream;
 import node.Json;
 import node.Node;
 import score.Experiments;
+import score.plot.PictureStyle;
 import sim.Cluster;
 import sim.PendingReply;
 import sim.Simulator;
@@ -59,16 +60,18 @@ public final class Costs {
             case "5c-watermark" -> LogCosts.underPartitions();
             case "8b" -> RaftCosts.deafLeader();
             case "8b example" -> WorkedExamples.write();
+            case "8b leader" -> LeaderLoad.table();
             case "8d" -> RaftCosts.snapshots();
             case "8e" -> RaftCosts.membershipChanges();
             case "9a" -> ShardingCosts.groups();
             case "9b" -> ShardingCosts.moves();
             case "9c" -> ShardingCosts.transactions();
             case "9c example" -> WorkedExamples.transaction();
+            case "load" -> retryStorm();
             default -> List.of();
         };
         if (rows.isEmpty()) {
-            System.err.println("Usage: ./jbang run docs/scenarios/Costs.java STAGE [example|experiments|published],"
+            System.err.println("Usage: ./jbang run docs/scenarios/Costs.java STAGE [TABLE],"
                     + " as the header of that stage's chapter has it");
             System.exit(ExitCodes.USAGE);
         }
@@ -77,6 +80,13 @@ public final class Costs {
         String table = new MarkupTable(rows.getFirst(), rows.subList(1, rows.size())).asciiDoc();
         Files.writeString(file, table);
         System.out.print(table);
+    }
+
+    private static List<List<String>> retryStorm() throws IOException {
+        List<RetryStorm.Run> runs = RetryStorm.runs(1);
+        String svg = PictureStyle.read(Repository.root()).embedIn(RetryStorm.plot(runs));
+        Files.writeString(Repository.root().resolve("docs/measured/stages/load-storm.svg"), svg);
+        return RetryStorm.table(runs);
     }
 
     /** @param name a file in {@code challenges}, without its extension */

@@ -1,19 +1,23 @@
 package site;
 
 import java.util.List;
-import node.Json;
 import score.LoadTables;
 import score.Markup;
 import score.Sweeps;
 import score.plot.LoadPlot;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Shows the wait against the offered rate. Its table has each rate of one design, or the highest of several. */
 record UnderLoad(List<Sweeps.OfAnswer> sweeps) implements RunPicture {
     /** @param document the output of {@code score --sweep rate=... --json} */
     static UnderLoad of(JsonNode document) {
-        List<Sweeps.OfAnswer> sweeps =
-                Json.MAPPER.treeToValue(document, Sweeps.class).ofRate();
+        List<Sweeps.OfAnswer> sweeps = JsonMapper.builder()
+                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .build()
+                .treeToValue(document, Sweeps.class)
+                .ofRate();
         if (sweeps.isEmpty()) {
             throw new BrokenBook(List.of("a :load: plot shows a sweep of the rate: add --sweep rate=MIN..MAX"));
         }

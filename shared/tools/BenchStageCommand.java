@@ -17,9 +17,12 @@ import cli.Stamp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -73,6 +76,11 @@ final class BenchStageCommand implements Callable<Integer> {
             description = "Measure only these variants beside the solution, as in hardened,majority (default: all).")
     private List<String> variants = List.of();
 
+    @Option(
+            names = "--simulate",
+            description = "Add the simulator's figures, with the service time that fits the fastest Java node.")
+    private boolean simulates;
+
     @Override
     public Integer call() throws SourceProblem {
         var stage = Target.named(id)
@@ -90,7 +98,12 @@ final class BenchStageCommand implements Callable<Integer> {
     }
 
     private Grid served(Stage stage) throws SourceProblem {
-        var commands = commands(stage);
+        var files = files(stage);
+        var commands = new LinkedHashMap<String, List<String>>(); // All are built before the first one is measured.
+        for (var name : files.keySet()) {
+            commands.put(name, BinCommand.command(files.get(name)));
+        }
+        var real = new LinkedHashMap<String, Double>();
         var rows = new ArrayList<List<String>>();
         var out = spec.commandLine().getOut();
         var table = new LiveTable(out, "%-28s %-8s %14s  %s");
@@ -107,10 +120,35 @@ final class BenchStageCommand implements Callable<Integer> {
             capacity.outcome().anomalies().stream().map(Excerpt::note).forEach(out::println);
             out.flush();
             rows.add(List.of(name, verdict, served, ratio));
+            real.put(name, capacity.operationsPerSecond());
         }
         out.println("The first official run with " + String.join(" ", Capacity.DEMAND)
                 + ": each client sends its next request as soon as it has a reply. x is the ratio to the first row.");
-        return new Grid("Stage " + stage.id(), List.of("Node", "Verdict", "Operations per second", "Ratio"), rows);
+        var grid = new Grid("Stage " + stage.id(), List.of("Node", "Verdict", "Operations per second", "Ratio"), rows);
+        return simulates ? withModel(grid, stage, files, real) : grid;
+    }
+
+    /** The fastest Java node sets the service time, because its processors limit it, and not its round trips. */
+    private Grid withModel(Grid grid, Stage stage, Map<String, Path> files, Map<String, Double> real)
+            throws SourceProblem {
+        List<String> sources = files.keySet().stream()
+                .filter(name -> files.get(name).toString().endsWith(".java"))
+                .toList();
+        String fastest = Collections.max(sources, Comparator.comparing(real::get));
+        var model = CapacityModel.calibrated(stage, files.get(fastest), real.get(fastest));
+        var rows = new ArrayList<List<String>>();
+        for (List<String> row : grid.rows()) {
+            String name = row.getFirst();
+            String simulated = sources.contains(name) ? number("%.0f", model.operationsPerSecond(files.get(name))) : "";
+            rows.add(Stream.concat(row.stream(), Stream.of(simulated)).toList());
+        }
+        String heading = "Simulated, at " + model.option().getLast() + " ms per message";
+        var both = new Grid(
+                grid.title(),
+                Stream.concat(grid.header().stream(), Stream.of(heading)).toList(),
+                rows);
+        spec.commandLine().getOut().println(both.toText());
+        return both;
     }
 
     /** What one log of the answer costs as it grows, with few nodes and with more. */
@@ -169,11 +207,11 @@ final class BenchStageCommand implements Callable<Integer> {
         return chosen;
     }
 
-    /** What starts each node, by its name. All are made before the first one is measured. */
-    private SequencedMap<String, List<String>> commands(Stage stage) throws SourceProblem {
-        var commands = new LinkedHashMap<String, List<String>>();
-        for (var entrant : entrants(stage)) commands.put(entrant.name(), BinCommand.command(entrant.file()));
-        for (var program : programs) commands.put(program.getFileName().toString(), BinCommand.command(program));
-        return commands;
+    /** Returns each node's source or program, by its name. */
+    private SequencedMap<String, Path> files(Stage stage) throws SourceProblem {
+        var files = new LinkedHashMap<String, Path>();
+        entrants(stage).forEach(entrant -> files.put(entrant.name(), entrant.file()));
+        programs.forEach(program -> files.put(program.getFileName().toString(), program));
+        return files;
     }
 }

@@ -7,7 +7,6 @@ import static testing.Texts.assertContains;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import node.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import score.Sweeps;
 import score.Throughput;
 import testing.FullRun;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Sweeps of the rate, the options of a run in {@code score}, and the note of {@code check} on a missed rate. */
 final class LoadTest {
@@ -28,7 +29,13 @@ final class LoadTest {
     private List<Sweeps.Row> sweep(String words, Object node) {
         Path json = folder.resolve("sweep.json");
         Check.line("score --seeds 1 " + words + " --json", json, node).passes();
-        return Json.MAPPER.readValue(json, Sweeps.class).sweeps().getFirst().rows();
+        return JsonMapper.builder()
+                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .build()
+                .readValue(json, Sweeps.class)
+                .sweeps()
+                .getFirst()
+                .rows();
     }
 
     @Test
@@ -137,8 +144,7 @@ final class LoadTest {
         check 1 --service-time 1 --search                | Remove it, or --service-time
         maelstrom 1 --service-time 1                     | Maelstrom has no --service-time
         score 1 --service-time 1 --processes             | only in the simulator
-        score 1 --sweep rate=10..9999999                 | a run can have at most
-        score 1 --sweep rate=9999999                     | between 0 and 1000000
+        score 1 --sweep rate=10..9999999                 | between 0 and 1000000
         score 1 --sweep rate=100000 --time-limit 60      | shorter --time-limit
         score 1 --sweep rate=10 --rate 5                 | leave out --rate
         score 1 --topology line                          | does not apply

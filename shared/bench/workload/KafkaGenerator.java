@@ -1,7 +1,5 @@
 package bench.workload;
 
-import java.util.SequencedMap;
-import java.util.Collection;
 import bench.checker.kafka.KafkaAction;
 import bench.checker.kafka.KafkaAction.Assign;
 import bench.checker.kafka.KafkaAction.Crash;
@@ -15,12 +13,14 @@ import bench.history.Op;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
