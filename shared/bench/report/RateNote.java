@@ -1,11 +1,10 @@
 package bench.report;
 
-import static bench.support.Grid.number;
-
 import bench.check.CheckResult;
 import bench.check.Run;
 import bench.run.LoadStats;
 import bench.workload.Options;
+import java.util.Locale;
 import java.util.Optional;
 import text.Durations;
 import text.Plural;
@@ -39,17 +38,23 @@ final class RateNote {
                 || 2 * load.started() >= asked) {
             return Optional.empty();
         }
-        return Optional.of(number(
+        return Optional.of(String.format(
+                Locale.ROOT,
                 "in seed %d, the clients started only %,d of the %,.0f operations that --rate asks for: %s",
-                run.seed(), load.started(), asked, cause(load, options)));
+                run.seed(),
+                load.started(),
+                asked,
+                cause(load, options)));
     }
 
     private static String cause(LoadStats.ClosedLoop load, Options options) {
         LoadStats.Busiest busiest = load.busiest();
         if (busiest.utilisation() >= LoadStats.Busiest.SATURATED) {
-            return number(
+            return String.format(
+                    Locale.ROOT,
                     "%s was busy %.0f %% of the time, so more clients would only wait longer",
-                    busiest.id(), 100 * busiest.utilisation());
+                    busiest.id(),
+                    100 * busiest.utilisation());
         }
         long cycleNanos = options.timeLimit().toNanos() * options.concurrency() / Math.max(1, load.started());
         return "a client waits for each reply, and the run had %s, which needed %s per operation%s. Raise --concurrency, or use score --sweep rate=%d, whose requests do not wait"
