@@ -13,11 +13,15 @@ import bench.history.Op;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -28,6 +32,9 @@ import java.util.random.RandomGenerator;
  *
  * <p>Unlike Jepsen's, each thread lists the committed offsets of the newest keys before its final polls. It cannot do
  * so after them, because those polls commit every key again, at the thread's own node.
+ *
+ * <p>In an open loop, a slower design has more clients, and that must not change its work. So no client crashes,
+ * each begins with an assignment, and one that catches up takes only the newest keys, however many are outstanding.
  */
 final class KafkaGenerator implements Generator<KafkaAction> {
     private static final int OPS_PER_ASSIGN = 64;
@@ -57,9 +64,12 @@ final class KafkaGenerator implements Generator<KafkaAction> {
 
     private final RandomGenerator random;
     private final int concurrency;
+    private final int keyCount;
+    private final boolean isOpenLoop;
+    private final Set<Integer> subscribed = new HashSet<>(); // processes, in an open loop
     private final TxnGenerator txns;
     private final Deque<MicroOp> upcoming = new ArrayDeque<>();
-    private final Map<String, Long> sent =
+    private final SequencedMap<String, Long> sent =
             new LinkedHashMap<>(); // highest offsets of keys that were not polled that far
     private final Map<String, Long> polled = new LinkedHashMap<>(); // how far those were polled
     private final Map<String, Long> highest = new LinkedHashMap<>(); // highest offset of every key
@@ -70,18 +80,21 @@ final class KafkaGenerator implements Generator<KafkaAction> {
     KafkaGenerator(Options options, RandomGenerator random) {
         this.random = random;
         this.concurrency = options.concurrency();
+        this.keyCount = TxnGenerator.keyCount(options);
+        this.isOpenLoop = options.isOpenLoop();
         this.txns = new TxnGenerator(options, random, Kind.WRITE);
         this.finishes = new Finish[concurrency];
     }
 
     @Override
     public KafkaAction next(int process, long nowNanos) {
-        if (nextCrashNanos <= nowNanos && random.nextBoolean()) {
+        if (!isOpenLoop && nextCrashNanos <= nowNanos && random.nextBoolean()) {
             nextCrashNanos = nowNanos + random.nextDouble() * 2 * CRASH_INTERVAL_NANOS / concurrency;
             return new Crash(null);
         }
         if (upcoming.isEmpty()) upcoming.addAll(txns.next(process, nowNanos).txn());
-        if (random.nextInt(OPS_PER_ASSIGN) == 0) return assign(upcoming.peek());
+        boolean isNew = isOpenLoop && subscribed.add(process);
+        if (isNew || random.nextInt(OPS_PER_ASSIGN) == 0) return assign(upcoming.peek());
         var access = upcoming.poll();
         return access.isRead()
                 ? new Poll(Polled.NOTHING_YET)
@@ -90,9 +103,15 @@ final class KafkaGenerator implements Generator<KafkaAction> {
 
     private Assign assign(MicroOp access) {
         var keys = new LinkedHashSet<String>();
-        if (random.nextInt(ASSIGNS_PER_CATCH_UP) == 0) keys.addAll(sent.keySet());
+        if (random.nextInt(ASSIGNS_PER_CATCH_UP) == 0) keys.addAll(keysToCatchUpOn());
         keys.add(access.key().toString());
         return new Assign(List.copyOf(keys), false, null);
+    }
+
+    private Collection<String> keysToCatchUpOn() {
+        return isOpenLoop
+                ? sent.sequencedKeySet().reversed().stream().limit(keyCount).toList()
+                : sent.keySet();
     }
 
     @Override

@@ -30,6 +30,9 @@ import sim.fault.Fault;
  * @param diskQuotaKib how much each node's files may hold; null for no limit
  * @param wire what the network does to the JSON of a message
  * @param commitIntervalMillis a log's clients hold their commits until the next multiple of this; 0 for not at all
+ * @param serviceTime how long a node or a store takes for each message; zero for unlimited capacity
+ * @param isOpenLoop whether requests arrive at the rate however slow the replies are. {@code concurrency} is then the
+ *     most clients that may be opened.
  * @param nodeNames the names that the user gave to the nodes; empty for n0, n1 and so on
  */
 public record Options(
@@ -53,6 +56,8 @@ public record Options(
         Integer diskQuotaKib,
         Wire wire,
         int commitIntervalMillis,
+        Duration serviceTime,
+        boolean isOpenLoop,
         List<String> nodeNames) {
     public enum LatencyDist {
         CONSTANT,
@@ -103,6 +108,11 @@ public record Options(
     /** Returns the same run with these names for its nodes. */
     public Options withNodeNames(List<String> names) {
         return changed(draft -> draft.nodeNames = List.copyOf(names));
+    }
+
+    /** Returns the same run with requests that do not wait for earlier replies. */
+    public Options asOpenLoop() {
+        return changed(draft -> draft.isOpenLoop = true);
     }
 
     /** The same run on another scale. */
@@ -164,6 +174,7 @@ public record Options(
         private Double availability = availability();
         private List<String> consistencyModels = consistencyModels();
         private Wire wire = wire();
+        private boolean isOpenLoop = isOpenLoop();
         private List<String> nodeNames = nodeNames();
 
         Options build() {
@@ -188,6 +199,8 @@ public record Options(
                     diskQuotaKib,
                     wire,
                     commitIntervalMillis,
+                    serviceTime,
+                    isOpenLoop,
                     nodeNames);
         }
     }
