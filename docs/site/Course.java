@@ -233,7 +233,8 @@ public final class Course {
                             page("measured/scores", "Scores"),
                             page("measured/figures", "Speed and accuracy"),
                             page("measured/caught", "What the judge catches"),
-                            page("glossary", "Glossary"))));
+                            page("glossary", "Glossary"),
+                            new Entry("changelog", "Changelog", "", "", Path.of("CHANGELOG.adoc")))));
 
     private static Entry stage(String id, String title, String asks, String teaches) {
         return new Entry(id, title, asks, teaches, Path.of("challenges", id + ".adoc"));

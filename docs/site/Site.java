@@ -119,7 +119,7 @@ public final class Site implements Publication {
     /** Chapters include code from all folders, and the README shows pictures too. */
     @Override
     public List<String> inputs() {
-        return List.of("challenges", "docs", "shared", "tests", "README.adoc");
+        return List.of("challenges", "docs", "shared", "tests", "README.adoc", "CHANGELOG.adoc");
     }
 
     /** Returns the style sheets and scripts of every page, by their names. */

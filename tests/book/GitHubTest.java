@@ -35,7 +35,7 @@ class GitHubTest extends WithPress {
     @Test
     @Tag("long")
     void everyPageIsWhole() throws IOException {
-        var pages = new ArrayList<>(List.of(Path.of("README.adoc")));
+        var pages = new ArrayList<>(List.of(Path.of("README.adoc"), Path.of("CHANGELOG.adoc")));
         for (String top : List.of(".github", "challenges", "docs", "shared", "tests")) {
             try (Stream<Path> files = Files.walk(Path.of(top))) {
                 files.filter(file -> file.toString().endsWith(".adoc")).forEach(pages::add);
