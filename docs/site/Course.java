@@ -142,6 +142,7 @@ public final class Course {
                             sequel("5c-owners", "Owners", "one owner per key"),
                             concept("time-and-clocks", "Time and clocks", "order events without a shared clock"),
                             sequel("5c-watermark", "The watermark", "Lamport offsets and a stable prefix"),
+                            concept("load", "Load", "queues, capacity and retry storms"),
                             sequel("5c-choosing", "Choosing a design", "each guarantee has its price"))),
             new Part(
                     "Transactions",

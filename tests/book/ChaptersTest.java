@@ -121,7 +121,12 @@ class ChaptersTest {
     }
 
     @ParameterizedTest(name = "{1}")
-    @CsvSource({"3b, networks-and-faults, 3c", "3e, consistency-models, 4", "5c-owners, time-and-clocks, 5c-watermark"})
+    @CsvSource({
+        "3b, networks-and-faults, 3c",
+        "3e, consistency-models, 4",
+        "5c-owners, time-and-clocks, 5c-watermark",
+        "5c-watermark, load, 5c-choosing"
+    })
     void aConceptPageComesBeforeTheChapterThatNeedsIt(String previous, String concept, String next) throws IOException {
         String link = "xref:../docs/" + concept + ".adoc[";
         assertContains(Files.readString(Path.of("challenges/README.adoc")), link);
