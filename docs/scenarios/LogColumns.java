@@ -99,10 +99,10 @@ final class LogColumns {
 
     static Experiments withABacklogOrANodeDown() throws SourceProblem {
         List<String> slowerReaders = List.of("5c", "variants/5c-no-prefetch", "variants/5c-single-reads");
-        var crowd = new VariedRun("5c", "--node-count 9 --latency 50", SEEDS);
+        var crowd = new VariedRun("5c", "--node-count 9 --latency 50", 10);
         var fiveNodes = new VariedRun("5c", "--node-count 5 --time-limit 5", SEEDS);
         var manyKeys = new VariedRun("5c", "--node-count 5 --time-limit 2", 10);
-        var hotKey = new VariedRun("5c", "--node-count 5 --time-limit 2 --key-count 1 --max-writes-per-key 2000", 10);
+        var hotKey = new VariedRun("5c", "--node-count 5 --time-limit 2 --key-count 1 --max-writes-per-key 2000", 40);
         var contention = new VariedRun("5c", CONTENTION, SEEDS);
         var figures = new TreeMap<String, Experiments.Measured>();
         figures.put("crowd-ok", crowd.measure(Figure.OK, "on nine nodes with 50 ms of latency", LADDER));
