@@ -62,7 +62,7 @@ class SequenceNode extends Node {
     /** Where a message is stored: its slot, and its index among that slot's sends. */
     record Position(long slot, int index) {}
 
-    private final Kv<Claim> store = new Kv<>(this, Kv.LIN, Claim.class);
+    private final Kv<Claim> slots = new Kv<>(this, Kv.LIN, Claim.class);
     private final SequencedMap<Long, Claim> cache = new LinkedHashMap<>();
 
     /** The logs and the committed offsets reflect exactly the slots below this one. */
@@ -74,16 +74,16 @@ class SequenceNode extends Node {
     private final Map<String, Long> committed = new HashMap<>();
 
     SequenceNode() {
-        on(Send.class, this::append);
+        on(Send.class, request -> new SendOk(append(request.key(), request.msg())));
         on(Poll.class, this::poll);
-        on(CommitOffsets.class, this::commit);
+        on(CommitOffsets.class, this::commitAll);
         on(ListCommittedOffsets.class, this::list);
     }
 
-    // tag::requests[]
-    private SendOk append(Send request) {
-        long slot = claimSlot(new Claim(newId(), List.of(request), Map.of()));
-        return new SendOk(logs.get(request.key()).lastIndexOf(new Position(slot, 0)));
+    /** Claims the first free slot of the sequence, and returns the message's offset in its own log. */
+    private long append(String key, JsonNode msg) {
+        long slot = claimSlot(new Claim(newId(), List.of(new Send(key, msg)), Map.of()));
+        return logs.get(key).lastIndexOf(new Position(slot, 0));
     }
 
     private PollOk poll(Poll request) {
@@ -97,10 +97,9 @@ class SequenceNode extends Node {
         });
         return new PollOk(pages);
     }
-    // end::requests[]
 
     /** A committed offset only grows, so the store need not be told of one that it is known to have reached. */
-    private CommitOffsetsOk commit(CommitOffsets request) {
+    private CommitOffsetsOk commitAll(CommitOffsets request) {
         var higher = new TreeMap<>(request.offsets());
         higher.entrySet().removeIf(commit -> commit.getValue() <= committed.getOrDefault(commit.getKey(), -1L));
         if (!higher.isEmpty()) {
@@ -131,13 +130,16 @@ class SequenceNode extends Node {
             refresh();
             slot = nextSlot;
         }
-        learn(slot, claim);
         return slot;
     }
 
     /** Succeeds if the slot is free or already holds this claim, so it is safe to repeat. */
     private boolean tryClaim(long slot, Claim claim) {
-        return retry(() -> store.casOrCreate("slot " + slot, claim, claim));
+        boolean isOurs = retry(() -> slots.casOrCreate("slot " + slot, claim, claim));
+        if (isOurs) {
+            learn(slot, claim);
+        }
+        return isOurs;
     }
 
     /** Applies all slots up to one that the store says is free. The more it finds, the more slots it reads at once. */
@@ -163,7 +165,7 @@ class SequenceNode extends Node {
         if (cache.containsKey(slot)) {
             return Optional.of(cache.get(slot));
         }
-        var claim = retry(() -> store.read("slot " + slot));
+        var claim = retry(() -> slots.read("slot " + slot));
         claim.ifPresent(found -> learn(slot, found));
         return claim;
     }

@@ -40,7 +40,10 @@ final class PublishedLog {
                 List.of("figure", "published, before", "published, after", "our baseline", "our solution"),
                 row("messages per operation, under Maelstrom", Column::allMessages, "%.2f", "%.0f", theirs, ours),
                 row("server messages, under Maelstrom", Column::serverMessages, "%.2f", "%.0f", theirs, ours),
-                Stream.concat(Stream.of("server messages, simulated", "-", "-"), cells(simulated, Column::serverMessages, "%.2f", "%.0f")).toList(),
+                Stream.concat(
+                                Stream.of("server messages, simulated", "-", "-"),
+                                cells(simulated, Column::serverMessages, "%.2f", "%.0f"))
+                        .toList(),
                 row("availability", Column::availability, "%.7f", "%.3f", theirs, ours));
     }
 
@@ -50,7 +53,8 @@ final class PublishedLog {
     }
 
     private static Column simulated(String stage) throws SourceProblem {
-        Map<Figure, Double> figures = Samples.of(OFFICIAL_RUN.check(stage).measured()).figures();
+        Map<Figure, Double> figures =
+                Samples.of(OFFICIAL_RUN.check(stage).measured()).figures();
         return new Column(figures.get(Figure.ALL), figures.get(Figure.SERVERS), figures.get(Figure.OK) / 100);
     }
 
@@ -59,7 +63,8 @@ final class PublishedLog {
         var row = Pattern.compile("(?m)^\\|" + stage + " +\\|maelstrom +\\|pass +\\|\\d+ +\\|([\\d.]+) +\\|([\\d.]+)")
                 .matcher(Files.readString(Repository.root().resolve(FIGURES)));
         if (!row.find()) {
-            throw new IOException(FIGURES + " has no pass of " + stage + " under Maelstrom. Run ./jbang book --real figures.");
+            throw new IOException(
+                    FIGURES + " has no pass of " + stage + " under Maelstrom. Run ./jbang book --real figures.");
         }
         return new Column(Double.parseDouble(row.group(1)), Double.parseDouble(row.group(2)), simulated.availability);
     }
@@ -71,13 +76,17 @@ final class PublishedLog {
             String percentDigits,
             Change theirs,
             Change ours) {
-        return Stream.of(Stream.of(label), cells(theirs, figure, digits, percentDigits), cells(ours, figure, digits, percentDigits))
+        return Stream.of(
+                        Stream.of(label),
+                        cells(theirs, figure, digits, percentDigits),
+                        cells(ours, figure, digits, percentDigits))
                 .flatMap(cells -> cells)
                 .toList();
     }
 
     /** Returns the figure before the change, and after it with the difference in percent. */
-    private static Stream<String> cells(Change change, ToDoubleFunction<Column> figure, String digits, String percentDigits) {
+    private static Stream<String> cells(
+            Change change, ToDoubleFunction<Column> figure, String digits, String percentDigits) {
         double before = figure.applyAsDouble(change.before);
         double after = figure.applyAsDouble(change.after);
         String withPercent = digits + " (" + percentDigits.replace("%", "%+") + " %%)";

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The lesson plans, in the order in which a class follows them. */
 class LessonPlansTest {
@@ -21,19 +24,31 @@ class LessonPlansTest {
 
     private static final Pattern DURATION = Pattern.compile("(\\d+) minutes\\)?$");
 
+    private static final Path TEACHING = Path.of("docs/teaching.adoc");
+
     private static List<String> steps() throws IOException {
-        return Files.readAllLines(Path.of("docs/teaching.adoc")).stream()
-                .filter(line -> line.matches("\\|\\d:\\d\\d .*"))
-                .toList();
+        return steps(Files.readString(TEACHING));
+    }
+
+    private static List<String> steps(String plans) {
+        return plans.lines().filter(line -> line.matches("\\|\\d:\\d\\d .*")).toList();
     }
 
     private static int startInMinutes(String step) {
         return 60 * Integer.parseInt(step.substring(1, 2)) + Integer.parseInt(step.substring(3, 5));
     }
 
-    @Test
-    void noSlideShowsAStagesSolutionBeforeItsExercises() throws IOException {
-        String steps = String.join("\n", steps());
+    /** The plan on the log is for a new class. The other plans are for one class, which takes them in turn. */
+    static List<Named<String>> classes() throws IOException {
+        String text = Files.readString(TEACHING);
+        String log = text.substring(text.indexOf("[[log]]"), text.indexOf("[[raft]]"));
+        return List.of(Named.of("from stage 1", text.replace(log, "")), Named.of("from stage 5", log));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("classes")
+    void noSlideShowsAStagesSolutionBeforeItsExercises(String plans) {
+        String steps = String.join("\n", steps(plans));
         List<MatchResult> exhibits = PART_OF_A_SOLUTION.matcher(steps).results().toList();
 
         assertFalse(exhibits.isEmpty());

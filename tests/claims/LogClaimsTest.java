@@ -57,7 +57,9 @@ final class LogClaimsTest extends LogExperiments {
 
     @Claim(page = PAGE, says = "--nemesis-interval 1 --seeds 5` reports those messages as `unseen`")
     void aCrashLeavesAGap() {
-        check("challenges/variants/5b-entry-a-message.java", "--faults crash --time-limit 8 --nemesis-interval 1 --seeds 5")
+        check(
+                        "challenges/variants/5b-entry-a-message.java",
+                        "--faults crash --time-limit 8 --nemesis-interval 1 --seeds 5")
                 .failsWith("unseen");
     }
 
@@ -99,7 +101,8 @@ final class LogClaimsTest extends LogExperiments {
 
     @Claim(page = PAGE, says = "Polls would stop at that gap, and miss an acknowledged message")
     void aHintThatIsTooHighHidesAMessage() throws Exception {
-        var cluster = start(2, copyOf(SOLUTION).replacing("slot.offset() + 1, Math::max", "slot.offset() + 2, Math::max"));
+        var cluster =
+                start(2, copyOf(SOLUTION).replacing("slot.offset() + 1, Math::max", "slot.offset() + 2, Math::max"));
         send(cluster, "n0", 7);
         send(cluster, "n0", 8);
         assertEquals(List.of(7L), poll(cluster, "n1", 0));

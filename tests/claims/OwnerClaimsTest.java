@@ -26,8 +26,8 @@ final class OwnerClaimsTest extends LogExperiments {
 
     @Claim(page = PAGE, says = "would put the message into the log twice")
     void theRequestIdMakesAForwardIdempotent() throws Exception {
-        var withoutIds =
-                copyOf("challenges/variants/5c-owners.java").replacing("!forwardedOffsets.containsKey(request.requestId())", "true");
+        var withoutIds = copyOf("challenges/variants/5c-owners.java")
+                .replacing("!forwardedOffsets.containsKey(request.requestId())", "true");
         assertEquals(List.of(7L, 7L), afterADuplicatedForward(start(2, withoutIds)));
         assertEquals(List.of(7L), afterADuplicatedForward(start(2, "5c-owners")));
     }

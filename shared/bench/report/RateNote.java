@@ -57,11 +57,13 @@ final class RateNote {
                     100 * busiest.utilisation());
         }
         long cycleNanos = options.timeLimit().toNanos() * options.concurrency() / Math.max(1, load.started());
-        return "a client waits for each reply, and the run had %s, which needed %s per operation%s. Raise --concurrency, or use score --sweep rate=%d, whose requests do not wait"
-                .formatted(
-                        Plural.count(options.concurrency(), "client"),
-                        Durations.rounded(cycleNanos),
-                        load.timeouts() > 0 ? " (" + load.timeouts() + " timed out)" : "",
-                        (long) Math.ceil(options.rate()));
+        return String.format(
+                Locale.ROOT,
+                "a client waits for each reply, and the run had %s, which needed %s per operation%s."
+                        + " Raise --concurrency, or use score --sweep rate=%d, whose requests do not wait",
+                Plural.count(options.concurrency(), "client"),
+                Durations.rounded(cycleNanos),
+                load.timeouts() > 0 ? " (" + load.timeouts() + " timed out)" : "",
+                (long) Math.ceil(options.rate()));
     }
 }
