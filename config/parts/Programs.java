@@ -35,7 +35,6 @@
 //SOURCES ../../shared/broker/storage/*.${part.Programs:java}
 //SOURCES ../../shared/broker/testhook/*.${part.Programs:java}
 //SOURCES ../../shared/broker/kafkaclient/*.${part.Programs:java}
-//SOURCES ../../shared/broker/benchmark/*.${part.Programs:java}
 //SOURCES ../../shared/cli/catalog/*.${part.Programs:java}
 //SOURCES ../../shared/junit/install/*.${part.Programs:java}
 //SOURCES ../../shared/tools/**.${part.Programs:java}

@@ -1,5 +1,5 @@
-//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../shared/broker/benchmark/comparison/BenchBroker?java
-//RUNTIME_OPTIONS -Dcatalog.main=broker.benchmark.comparison.BenchBroker
+//SOURCES ../../shared/cli/catalog/CatalogMain.java ../../config/BenchBroker?java
+//RUNTIME_OPTIONS -Dcatalog.main=tools.broker.BenchBroker
 //MAIN cli.catalog.CatalogMain
 
 // The package cli.catalog explains this file.

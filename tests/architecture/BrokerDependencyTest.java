@@ -3,7 +3,7 @@ package architecture;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -60,8 +60,8 @@ class BrokerDependencyTest {
             "tools.jackson..",
             "com.fasterxml.jackson.annotation");
 
-    /** The packages that test or measure a broker from outside. */
-    private static final String[] CLIENTS = {"broker.check", "broker.kafkaclient", "broker.benchmark.."};
+    /** The packages that test a broker from outside. */
+    static final String[] CLIENTS = {"broker.check", "broker.kafkaclient"};
 
     private static final JavaClasses SHARED = SharedClasses.ALL;
 
@@ -98,7 +98,7 @@ class BrokerDependencyTest {
     void theJudgeDoesNotUseTheBrokersCode() {
         var check = resideInAPackage("broker.check");
         noClasses()
-                .that(check.or(resideOutsideOfPackage("broker..")))
+                .that(check.or(resideOutsideOfPackages("broker..", "tools.broker")))
                 .should()
                 .dependOnClassesThat(
                         resideInAnyPackage("broker..", "org.apache.kafka..").and(not(check)))

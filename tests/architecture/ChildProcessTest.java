@@ -10,10 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every child process starts through {@link Children}, which makes sure that none is left running by accident. */
 class ChildProcessTest {
@@ -24,8 +21,7 @@ class ChildProcessTest {
 
     @Test
     void onlyChildrenStartsProcesses() {
-        Stream<JavaClass> inDocs = SharedClasses.WITH_TESTS.stream().filter(ChildProcessTest::isInDocs);
-        List<String> starters = Stream.concat(SharedClasses.ALL.stream(), inDocs)
+        List<String> starters = SharedClasses.WITH_DOCS.stream()
                 .filter(ChildProcessTest::startsProcess)
                 .map(JavaClass::getName)
                 .toList();
@@ -33,19 +29,13 @@ class ChildProcessTest {
     }
 
     /** These scripts are not compiled with the tests, so their text is searched instead. */
-    @ParameterizedTest
-    @ValueSource(strings = {"tests/browser", "shared/broker/benchmark/comparison"})
-    void scriptsStartNoProcessThemselves(Path folder) throws IOException {
-        try (var sources = Files.newDirectoryStream(folder, "*.java")) {
+    @Test
+    void scriptsStartNoProcessThemselves() throws IOException {
+        try (var sources = Files.newDirectoryStream(Path.of("tests/browser"), "*.java")) {
             for (Path source : sources) {
                 assertFalse(STARTING_CALL.matcher(Files.readString(source)).find(), source + " must use Children");
             }
         }
-    }
-
-    private static boolean isInDocs(JavaClass type) {
-        return Files.exists(Path.of(
-                "docs", type.getPackageName(), type.getSourceCodeLocation().getSourceFileName()));
     }
 
     private static boolean startsProcess(JavaClass type) {

@@ -11,8 +11,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -301,7 +303,24 @@ class DependencyTest {
         GALLERY_RUNS("tools.gallery", "bench..", "sim..", "node"),
         TOOLS("tools", "tools..", "cli", "score", "workshop..", "bench..", "sim..", "node"),
         CATALOG("cli.catalog"),
-        FORMAT("tools.format");
+        FORMAT("tools.format"),
+        LINT("tools.lint", "bench.source", "bench.support"),
+        KAFKA_CLIENT("broker.kafkaclient", "broker.check"),
+        BROKER_BENCHMARKS(
+                "tools.broker",
+                "tools.measure",
+                "tools.measure.kit",
+                "cli",
+                "broker.check",
+                "bench.checker",
+                "bench.process",
+                "bench.support"),
+        JUNIT("junit", "bench..", "sim..", "node"),
+        INSTALL("junit.install", "junit.library", "bench.source", "bench.support"),
+        TEST_NODE("junit.testnode", "junit", "bench..", "sim..", "node"),
+        PUZZLES("puzzles", "bench..", "sim..", "node", "kv"),
+        SCENARIOS("scenarios", "puzzles", "score..", "bench..", "sim..", "node", "kv"),
+        SITE("site", "score..", "workshop..", "bench..", "sim..", "node");
 
         private final String folder;
         private final List<String> mayUse;
@@ -317,21 +336,29 @@ class DependencyTest {
                     + "jdk\\.management\\.|java\\.|javax\\.(tools|lang)\\.|"
                     + "tools\\.jackson\\.|com\\.fasterxml\\.jackson\\.annotation\\.");
 
-    private static final DescribedPredicate<JavaClass> HAS_RULES = JavaClass.Predicates.resideInAnyPackage(
-                    "node..",
-                    "kv..",
-                    "text..",
-                    "sim..",
-                    "bench..",
-                    "cli..",
-                    "score..",
-                    "workshop..",
-                    "broker.check",
-                    "junit.library",
-                    "tools..")
-            .and(JavaClass.Predicates.resideOutsideOfPackages("tools.jackson..", "tools.lint"));
+    /** {@link BrokerDependencyTest} has the rules for the packages of the broker's server. */
+    private static final JavaClasses OURS =
+            SharedClasses.WITH_DOCS.that(JavaClass.Predicates.resideOutsideOfPackage("broker..")
+                    .or(JavaClass.Predicates.resideInAnyPackage(BrokerDependencyTest.CLIENTS)));
 
-    private static final JavaClasses OURS = SharedClasses.ALL.that(HAS_RULES);
+    private static final Set<String> OUR_PACKAGES =
+            SharedClasses.WITH_DOCS.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
+
+    /** Only what a person sees, and what adapts a library, uses libraries other than Jackson. */
+    private static final Set<String> MAY_USE_LIBRARIES = Set.of(
+            "cli",
+            "tools",
+            "tools.broker",
+            "tools.format",
+            "tools.lint",
+            "bench.report",
+            "bench.launch",
+            "workshop.watch",
+            "broker.kafkaclient",
+            "junit",
+            "junit.install",
+            "junit.testnode",
+            "site");
 
     private static DescribedPredicate<JavaClass> in(List<String> names) {
         var folders = names.stream().filter(name -> !name.startsWith("class ")).toArray(String[]::new);
@@ -349,7 +376,8 @@ class DependencyTest {
         return type.getEnclosingClass().map(DependencyTest::outermost).orElse(type);
     }
 
-    private static final DescribedPredicate<JavaClass> NOT_OURS = DescribedPredicate.not(HAS_RULES);
+    private static final DescribedPredicate<JavaClass> NOT_OURS =
+            DescribedPredicate.describe("are not ours", type -> !OUR_PACKAGES.contains(type.getPackageName()));
 
     @ParameterizedTest
     @EnumSource
@@ -377,7 +405,7 @@ class DependencyTest {
     void onlyMaintainersCodeUsesTheirTools() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("tools..", "broker.benchmark..")
+                .resideOutsideOfPackage("tools..")
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAPackage("tools..")
                         .and(JavaClass.Predicates.resideOutsideOfPackage("tools.jackson..")))
@@ -399,8 +427,7 @@ class DependencyTest {
     void onlyWhatAPersonSeesUsesOtherLibraries() {
         var others = new TreeMap<String, List<String>>();
         for (var type : OURS) {
-            if (List.of("cli", "tools", "bench.report", "bench.launch", "workshop.watch", "tools.format")
-                    .contains(type.getPackageName())) continue;
+            if (MAY_USE_LIBRARIES.contains(type.getPackageName())) continue;
             for (var dependency : type.getDirectDependenciesFromSelf()) {
                 var target = dependency.getTargetClass().getBaseComponentType();
                 if (target.isPrimitive() || !NOT_OURS.test(target)) continue;

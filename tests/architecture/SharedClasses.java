@@ -18,12 +18,17 @@ final class SharedClasses {
                     .distinct()
                     .toList());
 
-    static final JavaClasses ALL = WITH_TESTS.that(DescribedPredicate.describe("are in shared", SharedClasses::has));
+    static final JavaClasses ALL = WITH_TESTS.that(areIn("shared"));
+
+    /** Also the site builder, the scenarios and the puzzles. */
+    static final JavaClasses WITH_DOCS = WITH_TESTS.that(areIn("shared").or(areIn("docs")));
 
     private SharedClasses() {}
 
-    private static boolean has(JavaClass type) {
-        String file = type.getSourceCodeLocation().getSourceFileName();
-        return Files.exists(Path.of("shared", type.getPackageName().replace('.', '/'), file));
+    private static DescribedPredicate<JavaClass> areIn(String folder) {
+        return DescribedPredicate.describe("are in " + folder, type -> {
+            String file = type.getSourceCodeLocation().getSourceFileName();
+            return Files.exists(Path.of(folder, type.getPackageName().replace('.', '/'), file));
+        });
     }
 }

@@ -26,8 +26,7 @@ class SourceListsTest {
     @Test
     void theBrokerNamesEveryFileOfItsServer() throws Exception {
         Path broker = Path.of("shared/broker");
-        List<Path> clients =
-                List.of(broker.resolve("benchmark"), broker.resolve("check"), broker.resolve("kafkaclient"));
+        List<Path> clients = List.of(broker.resolve("check"), broker.resolve("kafkaclient"));
         List<Path> server = javaFiles(broker).stream()
                 .filter(file -> clients.stream().noneMatch(file::startsWith))
                 .toList();
@@ -51,7 +50,6 @@ class SourceListsTest {
             }
         }
         List<Path> others = javaFiles(Path.of("shared")).stream()
-                .filter(file -> !file.startsWith("shared/broker/benchmark/comparison")) // needs Kafka's server
                 .filter(file -> patterns.stream()
                                 .filter(pattern -> pattern.matches(file))
                                 .count()

@@ -40,7 +40,7 @@ record SourceTree(Path root) {
 
     Kind kindOf(Path file) {
         var relative = root.relativize(file);
-        if (relative.startsWith("tests") || relative.startsWith("shared/broker/benchmark/comparison")) {
+        if (relative.startsWith("tests")) {
             return Kind.TEST;
         }
         if (relative.startsWith("shared")

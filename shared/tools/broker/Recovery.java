@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import broker.check.Api;
 import broker.check.BrokerProcess;

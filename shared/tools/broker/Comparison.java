@@ -1,9 +1,8 @@
-package broker.benchmark;
+package tools.broker;
 
 import static bench.support.Grid.number;
 
 import bench.support.Grid;
-import broker.benchmark.Load.Throughput;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import tools.broker.Load.Throughput;
 import tools.measure.kit.Samples;
 
 /** The throughput of our broker and of Apache Kafka under the same load, over several runs. */

@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import bench.process.Children;
 import bench.support.Folders;

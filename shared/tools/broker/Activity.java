@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

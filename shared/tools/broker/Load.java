@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import bench.checker.Quantiles;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import bench.support.Grid;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import broker.check.BrokerProcess;
 import broker.check.LocalCluster;

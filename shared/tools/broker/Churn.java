@@ -1,4 +1,4 @@
-package broker.benchmark.comparison;
+package tools.broker;
 
 import broker.check.ClusterException;
 import broker.check.LocalCluster;

@@ -1,17 +1,16 @@
-package broker.benchmark.comparison;
+package tools.broker;
 
-import static broker.benchmark.LogService.BROKERS;
-import static broker.benchmark.LogService.HEAP_MEGABYTES;
-import static broker.benchmark.LogService.PARTITIONS;
-import static broker.benchmark.LogService.PATIENCE;
-import static broker.benchmark.LogService.RETENTION_BYTES;
-import static broker.benchmark.LogService.TOPIC;
+import static tools.broker.LogService.BROKERS;
+import static tools.broker.LogService.HEAP_MEGABYTES;
+import static tools.broker.LogService.PARTITIONS;
+import static tools.broker.LogService.PATIENCE;
+import static tools.broker.LogService.RETENTION_BYTES;
+import static tools.broker.LogService.TOPIC;
 
 import bench.process.Children;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kafka.tools.StorageTool;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
@@ -137,10 +135,17 @@ final class ApacheKafka implements AutoCloseable {
         try (OutputStream file = Files.newOutputStream(server.configuration())) {
             configuration(server).store(file, null);
         }
-        String[] arguments = {"format", "--cluster-id=" + clusterId, "--config=" + server.configuration()};
-        var silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
-        if (StorageTool.execute(arguments, silent) != 0) {
-            throw new IOException("Kafka could not format " + server.folder());
+        Children.Finished tool = Children.run(new ProcessBuilder(
+                        Children.java().toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        "kafka.tools.StorageTool",
+                        "format",
+                        "--cluster-id=" + clusterId,
+                        "--config=" + server.configuration())
+                .redirectErrorStream(true));
+        if (tool.exitCode() != 0) {
+            throw new IOException("Kafka could not format " + server.folder() + ":\n" + tool.output());
         }
     }
 

@@ -1,4 +1,4 @@
-package broker.benchmark;
+package tools.broker;
 
 import static bench.support.Grid.number;
 

@@ -1,6 +1,5 @@
-package broker.benchmark.comparison;
+package tools.broker;
 
-import broker.benchmark.LogService;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,38 +1,9 @@
-///usr/bin/env jbang "$0" "$@" ; exit $?
-//JAVA 25+
-// These two come first, so that their versions of jackson-annotations and slf4j-api win over Kafka's older ones:
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//DEPS org.slf4j:slf4j-simple:2.0.20
-//DEPS org.apache.kafka:kafka_2.13:4.4.0
-//SOURCES ApacheKafka.java
-//SOURCES Churn.java
-//SOURCES KafkaClients.java
-//SOURCES SmallDisks.java
-//SOURCES Soak.java
-//SOURCES Trickle.java
-//SOURCES ../*.java
-//SOURCES ../../../tools/Tools.java
-//RUNTIME_OPTIONS -Dorg.slf4j.simpleLogger.defaultLogLevel=off
-// The judge brings a second SLF4J provider:
-//RUNTIME_OPTIONS -Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider -Dslf4j.internal.verbosity=WARN
-//MAIN broker.benchmark.comparison.BenchBroker
-
-package broker.benchmark.comparison;
+package tools.broker;
 
 import bench.process.Children;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.UserError;
-import broker.benchmark.BrokerService;
-import broker.benchmark.Comparison;
-import broker.benchmark.Comparison.Contender;
-import broker.benchmark.Load;
-import broker.benchmark.Load.Throughput;
-import broker.benchmark.LogService;
-import broker.benchmark.Report;
-import broker.benchmark.Scratch;
-import broker.benchmark.TuningStudy;
-import broker.benchmark.comparison.ApacheKafka.Flush;
 import broker.check.BrokerProgram;
 import broker.check.ClusterException;
 import broker.check.LocalCluster;
@@ -55,12 +26,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.broker.ApacheKafka.Flush;
+import tools.broker.Comparison.Contender;
+import tools.broker.Load.Throughput;
 import tools.measure.Checkout;
 
-/**
- * The {@code bench-broker} verb. It lives outside {@code shared}, with the class that starts Kafka, so that no other
- * verb has to download Kafka's server.
- */
+/** The {@code bench-broker} verb. Its header is {@code config/BenchBroker.java}, which adds Kafka's server. */
 @Command(
         name = "bench-broker",
         description = {

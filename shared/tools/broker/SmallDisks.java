@@ -1,4 +1,4 @@
-package broker.benchmark.comparison;
+package tools.broker;
 
 import bench.process.Children;
 import broker.check.BrokerProcess;

@@ -1,2 +1,0 @@
-/** The broker's benchmark. Internal: any release may change it. */
-package broker.benchmark;

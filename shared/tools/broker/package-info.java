@@ -1,0 +1,2 @@
+/** The broker's benchmarks. Internal: any release may change it. */
+package tools.broker;
