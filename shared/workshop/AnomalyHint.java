@@ -1,16 +1,11 @@
 package workshop;
 
-import static java.util.stream.Collectors.joining;
-
 import java.util.Optional;
-import java.util.stream.Gatherers;
 import workshop.exercise.AnomalyCatalog.Entry;
 import workshop.exercise.Catalog;
 
-/** The hint for an anomaly: where to look, and which of the field guide's kinds of mistake can cause it. */
+/** The hint for an anomaly: where to look, and a link to the field guide if that has its usual causes. */
 public final class AnomalyHint {
-    private static final int KINDS_PER_LINE = 5;
-
     private AnomalyHint() {}
 
     /** Returns plain wrapped text, or nothing for an anomaly of a user's own workload. */
@@ -22,17 +17,11 @@ public final class AnomalyHint {
         if (entry.kinds().isEmpty()) {
             return entry.hint();
         }
-        String kinds = entry.kinds().stream()
-                .gather(Gatherers.windowFixed(KINDS_PER_LINE))
-                .map(line -> "  " + String.join(", ", line))
-                .collect(joining(",\n"));
         return String.join(
                 "\n",
                 entry.hint(),
                 "",
-                "The usual kinds of mistake behind it:",
-                kinds,
-                "The field guide shows how to recognise each:",
+                "The field guide shows the usual mistakes behind this anomaly:",
                 "  " + ChapterLink.ofPage("gallery", "#by-anomaly"));
     }
 }

@@ -84,7 +84,8 @@ class WorkshopVerbsTest {
         var anomalyHint = firstLine(CATALOG.anomaly("duplicated").orElseThrow().hint());
         var second = inWorkspace("hint", "2").out();
         assertContains(second, "Hint 2 of 3", "failed with duplicated", anomalyHint);
-        assertContains(second, "The field guide", "tie, left behind", "gallery");
+        assertContains(second, "The field guide", "gallery");
+        assertFalse(second.contains("left behind"), "the guide's short names mean nothing outside it");
 
         inWorkspace("hint", "2");
         assertContains(inWorkspace("hint", "2").out(), "Hint 3 of 3", "That was the last hint");
