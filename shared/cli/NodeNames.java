@@ -35,10 +35,12 @@ final class NodeNames {
     record Named(Kind kind, Target target) {}
 
     private final Supplier<List<Target>> keptVersions;
+    private final Supplier<Optional<Path>> workspaceFolder;
 
-    /** @param keptVersions is asked only for a word that may be one, because reading a workspace takes time */
-    NodeNames(Supplier<List<Target>> keptVersions) {
+    /** Each supplier is asked only for a word that needs it, because reading a workspace takes time. */
+    NodeNames(Supplier<List<Target>> keptVersions, Supplier<Optional<Path>> workspaceFolder) {
         this.keptVersions = keptVersions;
+        this.workspaceFolder = workspaceFolder;
     }
 
     /** Knows the kept versions of the workspace around the working directory. A sandbox shows no workspace. */
@@ -47,7 +49,9 @@ final class NodeNames {
     }
 
     static NodeNames in(Supplier<Optional<Workspace>> workspace) {
-        return new NodeNames(() -> workspace.get().map(NodeNames::keptIn).orElse(List.of()));
+        return new NodeNames(
+                () -> workspace.get().map(NodeNames::keptIn).orElse(List.of()),
+                () -> workspace.get().map(Workspace::folder));
     }
 
     private static List<Target> keptIn(Workspace workspace) {
@@ -183,7 +187,19 @@ final class NodeNames {
             List<String> names = kept.stream().map(Target::name).toList();
             throw unknown("there is no stage, file or kept version \"" + word + "\".", word, names);
         }
+        if (word.endsWith(".java") && Files.notExists(Path.of(word))) {
+            inWorkspace(Path.of(word)).ifPresent(meant -> {
+                throw new UserError("there is no file " + word + ". Did you mean " + meant + ", in your workspace?");
+            });
+        }
         return Target.named(word);
+    }
+
+    /** Finds a file that was named as from the workspace's folder, or as from the course's. */
+    private Optional<Path> inWorkspace(Path file) {
+        Path usual = Path.of(Workspace.DEFAULT_FOLDER);
+        Path inside = file.startsWith(usual) ? usual.relativize(file) : file;
+        return workspaceFolder.get().map(folder -> folder.resolve(inside)).filter(Files::isRegularFile);
     }
 
     private static UserError unknown(String problem, String word, List<String> known) {

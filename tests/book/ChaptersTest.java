@@ -52,6 +52,15 @@ class ChaptersTest {
     }
 
     @ParameterizedTest(name = "{0}")
+    @MethodSource("chaptersWithQuestions")
+    void namesTheLearnersFilesAsFromTheCoursesFolder(Course.Entry chapter) throws IOException {
+        List<String> fromWorkspace = Files.readAllLines(chapter.source()).stream()
+                .filter(line -> line.matches(".*\\./jbang [^`]*[ ,](src|versions)/.*"))
+                .toList();
+        assertEquals(List.of(), fromWorkspace, "begin these paths with workshop/");
+    }
+
+    @ParameterizedTest(name = "{0}")
     @MethodSource("chapters")
     void tagsItsTaskAndMarksWhereTheSolutionBegins(Course.Entry chapter) throws IOException {
         List<String> lines = Files.readAllLines(chapter.source());

@@ -2,21 +2,27 @@ package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static testing.Texts.assertContains;
 
 import bench.check.Target;
 import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeNamesTest {
     private static final NodeNames NAMES =
-            new NodeNames(() -> List.of(kept("3c", "first"), kept("3d", "first"), kept("3d", "star")));
+            new NodeNames(() -> List.of(kept("3c", "first"), kept("3d", "first"), kept("3d", "star")), Optional::empty);
 
     private static Target kept(String stage, String name) {
         return new Target(name, Path.of(stage, name, "N.java"), Stage.find(stage));
@@ -73,5 +79,18 @@ class NodeNamesTest {
                                 entrant.name() + " in " + entrant.stage().id())
                         .toList());
         assertThrows(UserError.class, () -> entrants.compared(List.of("3d", "3e"), List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"src/Stage3d.java", "workshop/src/Stage3d.java"})
+    void aPathFromAnotherFolderLeadsToTheWorkspacesFile(String word, @TempDir Path workspace) throws IOException {
+        Path file =
+                Files.createFile(Files.createDirectory(workspace.resolve("src")).resolve("Stage3d.java"));
+        var names = new NodeNames(List::of, () -> Optional.of(workspace));
+        assumeTrue(Files.notExists(Path.of(word)), "this clone has a workspace of its own");
+
+        UserError error = assertThrows(UserError.class, () -> names.list(List.of(word)));
+
+        assertContains(error.getMessage(), "Did you mean " + file);
     }
 }
