@@ -98,6 +98,11 @@ public record Change(Figure figure, double before, double after, Interval interv
         };
     }
 
+    /** Like {@link #text}, but says what the seeds measured even if they cannot rule out chance. */
+    public String estimate() {
+        return direction() == Direction.UNKNOWN && before != after ? size(before, after) + ", not certain" : text();
+    }
+
     /** Returns a change without its interval, such as "-28 %". */
     private static String size(double before, double after) {
         if (hasPercentage(before, after)) {

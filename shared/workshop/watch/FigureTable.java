@@ -60,6 +60,9 @@ final class FigureTable {
             lines.add(Line.aside("  Changes are averages over "
                     + changes.getFirst().seeds() + " seeds, with a confidence interval."));
         }
+        if (changes.stream().anyMatch(change -> change.direction() == Change.Direction.UNKNOWN)) {
+            lines.add(Line.aside("  To settle an uncertain one, keep versions with v: score runs more seeds."));
+        }
         best.ifPresent(
                 _ -> lines.add(Line.aside("  Record is our cheapest design with the guarantees of the reference.")));
         scoreboard.ifPresent(
@@ -80,7 +83,7 @@ final class FigureTable {
     }
 
     private static String describe(Change change) {
-        return change == null ? "" : change.text();
+        return change == null ? "" : change.estimate();
     }
 
     private static Line.Style style(Change change) {

@@ -1,6 +1,7 @@
 package workshop.watch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static testing.Texts.assertContains;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,8 +67,19 @@ class BaselinesTest {
 
         assertEquals("10.00  -50 % (-75 to -1.0)", row("second", 9, 10, 11));
         assertEquals("10.00  -50 % (-75 to -1.0)", row("second", 9, 10, 11));
-        assertEquals("9.00  cannot tell", row("third", 10, 8, 9));
+        assertEquals("9.00  -10 %, not certain", row("third", 10, 8, 9));
         assertEquals("9.00  about the same", row("fourth", 10, 8, 9));
+    }
+
+    @Test
+    void aLargeFallInNoisySeedsIsShownWithTheWayToConfirmIt() {
+        pass("first", sending(true, 12.9, 6.9, 5.13));
+        Judgement.Passed passed = sending(true, 6.86, 4.75, 4.23);
+
+        List<Line> table = FigureTable.of(passed, pass("second", passed), Optional.empty());
+
+        assertContains(table.get(1).text(), "5.28  -36 %, not certain");
+        assertContains(table.getLast().text(), "score runs more seeds");
     }
 
     @Test
