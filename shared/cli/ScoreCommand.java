@@ -156,13 +156,9 @@ final class ScoreCommand extends Verb {
                 throw new UserError("--notebook always measures as the chapters do: leave out " + option.longestName());
             }
         }
-        List<Stage> stages = words.stream()
-                .map(word -> Stage.find(word)
-                        .orElseThrow(() -> new UserError(
-                                "--notebook takes stages, such as 3d, but \"" + word + "\" is not a stage")))
-                .toList();
-        return new Notebook(Workspace.locateNotebook(workspaceFolder), out(), err())
-                .refresh(stages, arguments -> new ScoreNodes(false, arguments), runs);
+        var notebook = new Notebook(Workspace.locateNotebook(workspaceFolder), out(), err());
+        List<Stage> stages = words.stream().map(notebook::stageOf).distinct().toList();
+        return notebook.refresh(stages, arguments -> new ScoreNodes(false, arguments), runs);
     }
 
     private void measure(List<String> words, ScoreNodes builder, Runs runs) throws SourceProblem {

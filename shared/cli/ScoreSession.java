@@ -7,6 +7,7 @@ import bench.support.Repository;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,8 +115,17 @@ record ScoreSession(
             if (!rows.isEmpty()) {
                 Paper comparisons = comparisons(rows);
                 print(comparisons.body(Markup.TERMINAL));
+                rows.values().forEach(ofStage -> ofStage.forEach(this::printReplays));
                 finish(comparisons);
             }
+        }
+    }
+
+    private void printReplays(Entrant entrant, Row row) {
+        String check = Repository.launcher() + " check " + entrant.target().words();
+        String replays = row.replays(Markup.TERMINAL, check);
+        if (!replays.isEmpty()) {
+            print(replays);
         }
     }
 
@@ -147,6 +157,7 @@ record ScoreSession(
                         arguments.forEach(argument -> plan.add(new Sweep(entrant, subject, argument))));
         var done = new ArrayList<Sweeps.OfAnswer>();
         var sweeps = new Sweeps(scoring.seeds(), done);
+        var notes = new LinkedHashSet<String>();
         var ofRate = new LinkedHashMap<Entrant, Sweeps.OfAnswer>();
         try {
             for (Sweep planned : plan) {
@@ -160,7 +171,7 @@ record ScoreSession(
                         if (done.getLast().variesRate()) {
                             ofRate.put(planned.entrant(), done.getLast());
                         } else {
-                            notebook.map(book -> book.save(done.getLast())).ifPresent(this::print);
+                            notebook.map(book -> book.save(done.getLast())).ifPresent(notes::add);
                         }
                     }
                 }
@@ -170,8 +181,9 @@ record ScoreSession(
             if (!ofRate.isEmpty()) {
                 print(sweeps.comparison(Markup.TERMINAL));
                 notebook.flatMap(book -> book.saveLoad(ofRate, scoring.seeds(), arguments))
-                        .ifPresent(this::print);
+                        .ifPresent(notes::add);
             }
+            notes.forEach(this::print);
             if (!done.isEmpty()) {
                 finish(sweeps);
             }

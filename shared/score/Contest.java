@@ -190,11 +190,13 @@ public final class Contest {
     private void addRuns(Fault fault, Entrant entrant, int seeds, StopRule stop) throws SourceProblem {
         Tally tally = tally(fault, entrant);
         if (tally.tried() < seeds) {
-            Trial trial = scoring.faultTrial(entrant, fault);
+            List<String> options = scoring.faultOptions(entrant, fault);
+            Trial trial = Scoring.lastRun(entrant, options);
             CheckRequest request =
                     Runs.request(subject(entrant), trial, tally.tried(), seeds).until(stop);
             CheckResult result = runs.runUnderBar(entrant.name() + ", " + fault.word(), request);
-            rows.put(entrant, rows.get(entrant).with(fault, tally.plus(result.measured())));
+            Tally longer = tally.plus(result.measured(), entrant.optionsWith(options));
+            rows.put(entrant, rows.get(entrant).with(fault, longer));
         }
     }
 

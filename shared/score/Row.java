@@ -5,8 +5,10 @@ import bench.checker.Anomaly;
 import bench.run.Durability;
 import bench.run.Limits;
 import bench.run.Verdict;
+import bench.support.Shell;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -141,6 +143,28 @@ public record Row(
 
     Tally tally(String fault) {
         return contested.getOrDefault(fault, Tally.NONE);
+    }
+
+    /**
+     * Names the anomaly, and gives a command that repeats it, for each fault that broke this node but not its rival.
+     *
+     * @param check the command up to its options, quoted for a shell
+     */
+    public String replays(Markup markup, String check) {
+        var blocks = new ArrayList<String>();
+        contested.forEach((fault, tally) -> {
+            if (tally.example() != null) {
+                String sentence = "Under %s, %s fails with the anomaly \"%s\". To see why:"
+                        .formatted(
+                                markup.literal(fault),
+                                markup.literal(name),
+                                markup.sentence(tally.example().anomaly()));
+                blocks.add(markup.paragraph(sentence)
+                        + markup.commandLine(
+                                check + " " + Shell.line(tally.example().options())));
+            }
+        });
+        return Markup.join(blocks);
     }
 
     Row onFront() {

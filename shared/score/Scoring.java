@@ -137,7 +137,7 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
         List<String> claimed = entrant.header().orElse(Entrant.Header.NONE).survives();
         var verdicts = new EnumMap<Fault, Verdict>(Fault.class);
         for (Fault fault : Fault.STANDARD) {
-            Trial trial = faultTrial(entrant, fault);
+            Trial trial = lastRun(entrant, faultOptions(entrant, fault));
             Verdict verdict = verdict(subject, trial, faultSeeds(trial.options()), runs);
             // A quick run can be too small to show a failure that the header expects.
             boolean isSuspected = !claimed.isEmpty() && !claimed.contains(fault.word());
@@ -173,19 +173,19 @@ public record Scoring(int seeds, int faultSeeds, boolean isQuick) {
         };
     }
 
-    private static Trial lastRun(Entrant entrant, List<String> options) {
+    static Trial lastRun(Entrant entrant, List<String> options) {
         return entrant.trials(options).getLast();
     }
 
     /** A quick run lowers the rate and keeps the duration, so that faults last as long as in a full run. */
-    Trial faultTrial(Entrant entrant, Fault fault) {
-        Trial full = lastRun(entrant, List.of("--faults", fault.word()));
-        Options options = full.options();
+    List<String> faultOptions(Entrant entrant, Fault fault) {
+        List<String> full = List.of("--faults", fault.word());
+        Options options = lastRun(entrant, full).options();
         double quickRate =
                 QUICK_RUN_SIZE / options.nodeCount() / options.timeLimit().toSeconds();
         if (!isQuick || quickRate >= options.rate()) {
             return full;
         }
-        return lastRun(entrant, List.of("--faults", fault.word(), "--rate", String.valueOf(Math.round(quickRate))));
+        return List.of("--faults", fault.word(), "--rate", String.valueOf(Math.round(quickRate)));
     }
 }

@@ -159,6 +159,8 @@ class ChangeTest {
     @ParameterizedTest
     @CsvSource({"3, 3, 20, true", "2, 3, 20, false", "7, 20, 20, false", "14, 40, 40, true", "0, 0, 0, false"})
     void rareFailuresShowNoDifference(int failed, int seeds, int survivedByRival, boolean isShown) {
-        assertEquals(isShown, Evidence.failsMoreOften(new Tally(failed, seeds, 0), new Tally(0, survivedByRival, 0)));
+        assertEquals(
+                isShown,
+                Evidence.failsMoreOften(new Tally(failed, seeds, 0, null), new Tally(0, survivedByRival, 0, null)));
     }
 }

@@ -28,11 +28,10 @@ import score.Runs;
 import score.Scoring;
 import score.SweepArgument;
 import score.Sweeps;
-import workshop.KeptVersion;
-import workshop.Progress;
 import workshop.ProjectPaths;
 import workshop.StoredJson;
 import workshop.Workspace;
+import workshop.exercise.Exercise;
 import workshop.judge.Build;
 import workshop.watch.WatchedProgram;
 
@@ -60,8 +59,8 @@ public final class Notebook {
         Optional<Entrant> version =
                 Optional.ofNullable(sweep.constant()).flatMap(constant -> versions.at(Path.of(constant.file())));
         if (version.isEmpty()) {
-            return "Your notebook keeps only sweeps of a constant or the rate, in an exercise or a kept version, so"
-                    + " not this one.\n";
+            return "Your notebook leaves out a sweep unless it varies a constant or the rate, in an exercise or a kept"
+                    + " version.\n";
         }
         boolean hasReplaced = measured.add(versions.attributed(sweep, version.get()), versions::relocated);
         return saved()
@@ -113,6 +112,24 @@ public final class Notebook {
         return versions.at(node.file())
                 .flatMap(version -> versions.hashOfCode(version)
                         .map(hash -> new LoadSweep.Curve(versions.pathOf(version), hash, sweep)));
+    }
+
+    /**
+     * Returns the stage whose page has this exercise.
+     *
+     * @throws UserError if no page can have it
+     */
+    public Stage stageOf(String id) {
+        Exercise exercise = workspace
+                .catalog()
+                .find(id)
+                .orElseThrow(() -> workspace.catalog().noSuchExercise(id));
+        if (exercise.isFindTheBug()) {
+            throw new UserError("the notebook compares your designs, but " + id + " repairs one of ours. Name its stage"
+                    + " instead: " + launcher() + " score --notebook "
+                    + exercise.stage().id());
+        }
+        return exercise.stage();
     }
 
     /**
@@ -169,13 +186,8 @@ public final class Notebook {
     }
 
     private List<Stage> solvedStages() {
-        List<Progress> progress =
-                List.of(workspace.progress(), workspace.programs().progress());
         List<Stage> solved = Stage.ALL.stream()
-                .filter(stage -> progress.stream()
-                                .anyMatch(each -> each.of(stage.id()).pass().isPresent())
-                        || !KeptVersion.allOf(workspace, new Versions(workspace, stage).exercise())
-                                .isEmpty()
+                .filter(stage -> new Versions(workspace, stage).isSolved()
                         || (measured.has(stage) && Files.exists(WriteUp.page(workspace, stage))))
                 .toList();
         if (solved.isEmpty()) {

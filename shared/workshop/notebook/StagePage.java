@@ -52,6 +52,7 @@ record StagePage(
                 .ifPresent(svg -> blocks.add(plots.add("ladder", "The next table's main figures, as bars", svg)));
         blocks.add(table());
         blocks.add(legend());
+        blocks.add(replays());
         blocks.add(tradeOffs(plots));
         blocks.add(folded("Method, and how to repeat these figures", method(), addedFaults(), commands()));
         sweeps.forEach(sweep -> blocks.add(sweep(sweep, plots)));
@@ -119,6 +120,19 @@ record StagePage(
                 .map(before -> Deltas.underFaults(before, row))
                 .flatMap(deltas -> Stream.concat(deltas.better().stream(), deltas.worse().stream()))
                 .collect(Collectors.joining("; "));
+    }
+
+    private String replays() {
+        String runs = Markup.join(results.rows().stream()
+                .map(row -> row.replays(
+                        MARKUP,
+                        Shell.line(List.of(
+                                "./jbang",
+                                "check",
+                                results.stage().id(),
+                                row.origin().file()))))
+                .toList());
+        return runs.isEmpty() ? "" : folded("The failures under added faults, and how to replay them", runs);
     }
 
     private String legend() {

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import node.Json;
 import score.ConstantAxis;
 import score.Entrant;
@@ -29,16 +30,45 @@ import score.Row;
 import score.Scoring;
 import score.Sweeps;
 import workshop.Design;
+import workshop.FirstFailure;
 import workshop.KeptVersion;
+import workshop.Progress;
 import workshop.Status;
 import workshop.Workspace;
 import workshop.exercise.Exercise;
 import workshop.watch.WatchedProgram;
 
-/** A learner's versions of one stage. This class alone decides whether a figure was measured on the present code. */
+/**
+ * A learner's versions of one stage, from all its {@link #exercises}. This class alone decides whether a figure was
+ * measured on the present code.
+ */
 record Versions(Workspace workspace, Stage stage) {
     Exercise exercise() {
         return workspace.catalog().find(stage.id()).orElseThrow();
+    }
+
+    /** Returns the stage's own exercise, and then the others that ask for a design, such as {@code 5c-prefix}. */
+    List<Exercise> exercises() {
+        Stream<Exercise> ofStage = workspace.catalog().all().stream()
+                .filter(other -> other.stage().equals(stage) && !other.isFindTheBug());
+        return Stream.concat(Stream.of(exercise()), ofStage).distinct().toList();
+    }
+
+    /** Whether one of the exercises has passed, or has a kept version. */
+    boolean isSolved() {
+        List<Progress> progress =
+                List.of(workspace.progress(), workspace.programs().progress());
+        return exercises().stream()
+                .anyMatch(exercise -> !kept(exercise).isEmpty()
+                        || progress.stream()
+                                .anyMatch(each -> each.of(exercise.id()).pass().isPresent()));
+    }
+
+    Optional<FirstFailure> firstFailure() {
+        return exercises().stream()
+                .flatMap(exercise -> Stream.of(workspace, workspace.programs())
+                        .flatMap(each -> FirstFailure.of(each, exercise).stream()))
+                .findFirst();
     }
 
     /** Returns the program that passed this stage in {@code watch --bin}. */
@@ -53,14 +83,22 @@ record Versions(Workspace workspace, Stage stage) {
         return program().filter(program -> resolve(program.path()).equals(resolve(path)));
     }
 
-    /** Returns the kept versions, oldest first, and then the exercise's file. */
+    /** Returns, for each exercise, the kept versions and then its file. */
     List<Entrant> inJava() {
         var versions = new ArrayList<Entrant>();
-        for (KeptVersion kept : KeptVersion.allOf(workspace, exercise())) {
-            versions.add(Entrant.ofUser(kept.name(), stage, kept.file()));
+        for (Exercise exercise : exercises()) {
+            versions.addAll(kept(exercise));
+            versions.add(named(workspace.file(exercise)));
         }
-        versions.add(named(workspace.file(exercise())));
         return versions;
+    }
+
+    /** Returns the oldest first. Two exercises can each have a version of the same name. */
+    private List<Entrant> kept(Exercise exercise) {
+        String prefix = exercise.id().equals(stage.id()) ? "" : exercise.id() + "/";
+        return KeptVersion.allOf(workspace, exercise).stream()
+                .map(kept -> Entrant.ofUser(prefix + kept.name(), stage, kept.file()))
+                .toList();
     }
 
     /** A version that began as one of the course's designs. */
@@ -73,11 +111,13 @@ record Versions(Workspace workspace, Stage stage) {
     /** Returns the versions that {@code solution} has copied, by their paths in the workspace. */
     Map<String, Copy> copies() {
         var copies = new LinkedHashMap<String, Copy>();
-        for (KeptVersion kept : KeptVersion.allOf(workspace, exercise())) {
-            Design.behind(kept, exercise(), workspace, Repository.root())
-                    .map(design -> new Copy(design.id(), design.isUntouchedIn(kept, workspace)))
-                    .or(() -> kept.design().map(removed -> new Copy(removed, false)))
-                    .ifPresent(copy -> copies.put(pathOf(named(kept.file())), copy));
+        for (Exercise exercise : exercises()) {
+            for (KeptVersion kept : KeptVersion.allOf(workspace, exercise)) {
+                Design.behind(kept, exercise, workspace, Repository.root())
+                        .map(design -> new Copy(design.id(), design.isUntouchedIn(kept, workspace)))
+                        .or(() -> kept.design().map(removed -> new Copy(removed, false)))
+                        .ifPresent(copy -> copies.put(pathOf(named(kept.file())), copy));
+            }
         }
         return copies;
     }
@@ -87,22 +127,25 @@ record Versions(Workspace workspace, Stage stage) {
     }
 
     /**
-     * Returns the versions that belong on the page, with their fingerprints. The exercise's file does not belong there
+     * Returns the versions that belong on the page, with their fingerprints. An exercise's file does not belong there
      * if it is the starter, or has the code of a kept version.
      */
     Map<Entrant, String> fingerprints(Row reference, BiConsumer<Entrant, SourceProblem> unreadable) {
         var versions = new ArrayList<>(inJava());
-        Entrant working = versions.getLast();
-        Status status = workspace.status(exercise());
-        if (status == Status.NOT_STARTED || status == Status.MISSING) {
-            versions.remove(working);
+        var workingFiles = new ArrayList<Entrant>();
+        for (Exercise exercise : exercises()) {
+            workingFiles.add(named(workspace.file(exercise)));
+            Status status = workspace.status(exercise);
+            if (status == Status.NOT_STARTED || status == Status.MISSING) {
+                versions.remove(workingFiles.getLast());
+            }
         }
         program().ifPresent(program -> versions.add(named(resolve(program.path()))));
         var fingerprints = new LinkedHashMap<Entrant, String>();
         for (Entrant version : versions) {
             try {
                 String fingerprint = fingerprint(pathOf(version), reference);
-                if (version != working || !fingerprints.containsValue(fingerprint)) {
+                if (!workingFiles.contains(version) || !fingerprints.containsValue(fingerprint)) {
                     fingerprints.put(version, fingerprint);
                 }
             } catch (SourceProblem e) {

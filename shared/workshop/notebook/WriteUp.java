@@ -108,8 +108,7 @@ public final class WriteUp {
                 .filter(sweep -> !versions.isCurrent(sweep))
                 .forEach(sweep -> warnings.accept(file + ": The code has changed since the sweep of "
                         + sweep.dimension() + ". The page says so, and has the command that repeats it."));
-        Optional<FirstFailure> failure = FirstFailure.of(workspace, versions.exercise())
-                .or(() -> FirstFailure.of(workspace.programs(), versions.exercise()));
+        Optional<FirstFailure> failure = versions.firstFailure();
         var plots = new PlotFiles(file.getParent(), results.stage());
         String part = new StagePage(results, sweeps, measured.load(results.stage()), failure).text(plots);
         var outline = new Outline(versions.exercise());

@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,6 +140,58 @@ class NotebookTest {
         write("versions/1/first/Stage1.java", ECHO.replace("repeat(COPIES)", "repeat(COPIES + 1)"));
         assertContains(refresh().exitsWith(ExitCodes.PASS).err(), "has changed since the sweep of COPIES");
         assertContains(read("notebook/1.adoc"), "has changed since");
+    }
+
+    @Test
+    void aNoteOnSweepsIsPrintedOnce() throws IOException {
+        Path other = write("other/Stage1.java", ECHO);
+
+        Check result =
+                Check.line("score --seeds 1 --sweep COPIES=1 --sweep time-limit=1 --workspace", workspace, other);
+
+        assertEquals(
+                1,
+                result.passes()
+                        .out()
+                        .lines()
+                        .filter(line -> line.startsWith("Your notebook"))
+                        .count());
+    }
+
+    @Test
+    void aFurtherExerciseIsAVersionOfItsStage() throws IOException {
+        String code = "final class Stage5cPrefix extends node.Node {}\n";
+        write("versions/5c-prefix/first/Stage5cPrefix.java", code);
+        write("src/Stage5cPrefix.java", code + "class Helper {}\n");
+
+        refresh().passesWith("5c.adoc (2 measured");
+        Check.line("score --notebook 5c-prefix --workspace", workspace).passesWith("5c.adoc is up to date");
+
+        assertContains(read("notebook/5c.adoc"), "[5c-prefix/first] |link:../src/Stage5cPrefix.java[");
+        assertContains(read("README.adoc"), "link:notebook/5c.adoc[5c]");
+        Check ofBug = Check.line("score --notebook 5b-bug --workspace", workspace);
+        assertContains(ofBug.exitsWith(ExitCodes.USAGE).err(), "score --notebook 5b");
+    }
+
+    @Test
+    @FullRun
+    void aNewFailureUnderAFaultHasItsAnomalyAndACommandThatRepeatsIt() throws IOException {
+        Check.line("solution 3b-solution --workspace", workspace).exitsWith(0);
+        Check.line("solution 3b-once --workspace", workspace).exitsWith(0);
+
+        Check.line("score --notebook 3b --workspace", workspace).passes();
+
+        String page = read("notebook/3b.adoc");
+        assertContains(page, "now fails under loss", "Under loss, once fails with the anomaly \"lost\"");
+        List<MatchResult> replays = Pattern.compile("(?s)the anomaly \"(.*?)\".*?jbang check 3b (\\S+) (.*?)\n")
+                .matcher(page)
+                .results()
+                .toList();
+        assertFalse(replays.isEmpty());
+        for (MatchResult replay : replays) {
+            Check.line("check " + replay.group(3) + " 3b", workspace.resolve(replay.group(2)))
+                    .exitsWith(ExitCodes.FAIL, replay.group(1));
+        }
     }
 
     @Test
