@@ -102,7 +102,7 @@ class PythonNodesTest {
     @Test
     void aRejectedCopyWasNotReceived() throws Exception {
         Finding finding = DataFlow.analyse(rejectsCopies.get()).orElseThrow();
-        String rejected = "n. sent value \\d+ to (n.) once, \\1 rejected it with `error 10: not supported`, .*";
+        String rejected = "n. sent value \\d+ to (n.) once, and \\1 rejected it with `error 10: not supported`\\.";
         assertTrue(finding.statement().matches(rejected), finding::statement);
         assertEquals(Optional.empty(), finding.cause());
     }
