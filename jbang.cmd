@@ -6,6 +6,8 @@ rem .jbang\setup.ps1 finds or fetches a JDK and JBang, and answers with lines of
 rem is not ours, which a node's messages may wait in.
 setlocal DisableDelayedExpansion
 for %%n in (READY ALIAS MISTYPED INSTALLED CLASS_PATH PROPERTIES PREFIX) do set "%%n="
+rem With the module path of PowerShell 7, Windows PowerShell cannot load its own commands, such as Get-FileHash.
+set "PSModulePath="
 set "FIRST=%~1"
 set "ASKED=%~1 %~2 %~3"
 for /f "tokens=1* delims==" %%n in ('powershell -NoProfile -ExecutionPolicy Bypass -File "%~dp0.jbang\setup.ps1" ^<nul') do (

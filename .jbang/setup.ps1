@@ -1,6 +1,7 @@
 # What the launcher for Windows needs: finds or fetches a JDK and JBang, as the shell script `jbang` does, see there.
 # Answers with lines of the form NAME=value on standard output; LINE is one to be shown. FIRST is the first word of the
-# command line, ASKED its first three.
+# command line, ASKED its first three. Paths are given as -LiteralPath, because brackets in a folder's name are
+# otherwise read as a wildcard.
 $ErrorActionPreference = 'Stop'
 $ProgressPreference = 'SilentlyContinue'    # the progress bar makes downloads many times slower
 [Net.ServicePointManager]::SecurityProtocol = [Net.SecurityProtocolType]::Tls12
@@ -21,7 +22,7 @@ function Fail([string] $message) {
 }
 
 # The files that may be fetched: their sums, and their names, which are of the form group:artifact:version or a file's.
-$checksums = Get-Content "$PSScriptRoot\checksums" | Where-Object { $_ -match '^[0-9a-f]{64}  ' } |
+$checksums = Get-Content -LiteralPath "$PSScriptRoot\checksums" | Where-Object { $_ -match '^[0-9a-f]{64}  ' } |
     ForEach-Object { [pscustomobject] @{ Sum = $_.Substring(0, 64); Name = $_.Substring(66).Trim() } }
 $archive = $checksums | Where-Object { $_.Name -like '*.zip' }
 $release = $archive.Name -replace '\.zip$'
@@ -30,10 +31,15 @@ $cache = "$env:LOCALAPPDATA\gossip-glomers\$release"
 
 # The feature release of the JDK in a folder, 0 where there is none.
 function Get-Release([string] $jdk) {
-    if ($jdk -and (Test-Path "$jdk\bin\javac.exe") -and (Test-Path "$jdk\release")) {
-        if ((Get-Content "$jdk\release" -Raw) -match 'JAVA_VERSION="(?:1\.)?(\d+)') { return [int] $Matches[1] }
+    if ($jdk -and (Test-Path -LiteralPath "$jdk\bin\javac.exe") -and (Test-Path -LiteralPath "$jdk\release")) {
+        $text = Get-Content -LiteralPath "$jdk\release" -Raw
+        if ($text -match 'JAVA_VERSION="(?:1\.)?(\d+)') { return [int] $Matches[1] }
     }
     return 0
+}
+
+function Get-Folders([string] $parent) {
+    Get-ChildItem -LiteralPath $parent -Directory -ErrorAction SilentlyContinue | ForEach-Object { $_.FullName }
 }
 
 # The folders of all JDKs, in the order in which they are asked.
@@ -41,18 +47,20 @@ function Get-Jdks {
     $env:JAVA_HOME
     $java = Get-Command java.exe -ErrorAction SilentlyContinue | Select-Object -First 1
     if ($java) { Split-Path (Split-Path $java.Source) }
-    $places = "$env:ProgramFiles\Java\*", "$env:ProgramFiles\Eclipse Adoptium\*", "$env:ProgramFiles\Microsoft\jdk*",
-        "$env:ProgramFiles\Amazon Corretto\*", "$env:ProgramFiles\Zulu\*", "$HOME\scoop\apps\*jdk*\current",
-        "$HOME\.jdks\*", "$jbangCache\jdks\*"
-    Get-Item $places -ErrorAction SilentlyContinue | ForEach-Object { $_.FullName }
+    foreach ($vendor in 'Java', 'Eclipse Adoptium', 'Microsoft', 'Amazon Corretto', 'Zulu') {
+        Get-Folders "$env:ProgramFiles\$vendor"
+    }
+    Get-Folders "$HOME\scoop\apps" | ForEach-Object { "$_\current" }
+    Get-Folders "$HOME\.jdks"
+    Get-Folders "$jbangCache\jdks"
 }
 
 function Find-Jdk { Get-Jdks | Where-Object { (Get-Release $_) -ge $needed } | Select-Object -First 1 }
 
 function Confirm-Sum([string] $file, [string] $sum) {
     $name = Split-Path $file -Leaf
-    if (-not (Test-Path $file)) { Fail "$name did not arrive. Try again." }
-    $found = (Get-FileHash $file -Algorithm SHA256).Hash.ToLower()
+    if (-not (Test-Path -LiteralPath $file)) { Fail "$name did not arrive. Try again." }
+    $found = (Get-FileHash -LiteralPath $file -Algorithm SHA256).Hash.ToLower()
     if ($found -ne $sum) {
         Fail ("$name has the wrong SHA-256, so nothing was installed.`n  expected $sum`n  found    $found`nIt was " +
             "changed on its way here. Ask who runs your mirror or proxy, and delete it from Maven's local repository.")
@@ -74,7 +82,7 @@ function Copy-WithMaven([string] $work) {
     <configuration><artifactItems>$items</artifactItems></configuration>
   </plugin></plugins></build>
 </project>
-"@ | Set-Content "$work\pom.xml" -Encoding ASCII
+"@ | Set-Content -LiteralPath "$work\pom.xml" -Encoding ASCII
     $mvn = "mvn -B -U -q -f ""$work\pom.xml"" ${copyPlugin}:copy ""-DoutputDirectory=$work\lib"""
     # Two Mavens that begin with the same empty repository can be in each other's way, hence a second try.
     foreach ($try in 1, 2) {
@@ -83,9 +91,9 @@ function Copy-WithMaven([string] $work) {
         if ($LASTEXITCODE -eq 0) { break }
     }
     if ($LASTEXITCODE -ne 0) {
-        $line = Get-Content "$work\log" | Select-String 'ERROR' | Select-Object -First 1
+        $line = Get-Content -LiteralPath "$work\log" | Select-String 'ERROR' | Select-Object -First 1
         $reason = $line -replace '.*(Could not transfer)', '$1' -replace ' -> \[Help.*'
-        if (-not $reason) { $reason = Get-Content "$work\log" -Raw }
+        if (-not $reason) { $reason = Get-Content -LiteralPath "$work\log" -Raw }
         Fail ("Maven could not fetch JBang: $reason`nCheck the network, and the mirrors and proxies in Maven's " +
             'settings.xml; or install JBang: https://www.jbang.dev')
     }
@@ -104,24 +112,25 @@ function Copy-FromArchive([string] $work) {
         Fail "could not download ${url}: $_`nCheck network and proxy; or install Maven, or JBang: https://www.jbang.dev"
     }
     Confirm-Sum $file $archive.Sum
-    Expand-Archive $file $work
-    Move-Item "$work\$release\bin\jbang.jar" "$work\lib"
+    Expand-Archive -LiteralPath $file $work
+    Move-Item -LiteralPath "$work\$release\bin\jbang.jar" "$work\lib"
 }
 
 # Fills the cache, in a folder beside it first: whatever happens on the way, a cache that is there is whole.
 function Install-JBang {
     # What a launcher that was killed left behind goes after a day.
-    Get-Item "$cache.*" -ErrorAction SilentlyContinue | Where-Object { $_.LastWriteTime -lt (Get-Date).AddDays(-1) } |
-        Remove-Item -Recurse -Force -ErrorAction SilentlyContinue
+    Get-ChildItem -LiteralPath (Split-Path $cache) -ErrorAction SilentlyContinue |
+        Where-Object { $_.Name -like "$release.*" -and $_.LastWriteTime -lt (Get-Date).AddDays(-1) } |
+        ForEach-Object { Remove-Item -LiteralPath $_.FullName -Recurse -Force -ErrorAction SilentlyContinue }
     $work = "$cache.$([guid]::NewGuid())"
     New-Item "$work\lib" -ItemType Directory -Force | Out-Null
     try {
         Say "fetching JBang, once, into $cache"
         if (Get-Command mvn -ErrorAction SilentlyContinue) { Copy-WithMaven $work } else { Copy-FromArchive $work }
         # Another launcher may have been first; its files are as good.
-        try { Move-Item "$work\lib" $cache } catch { if (-not (Test-Path $cache)) { throw } }
+        try { Move-Item -LiteralPath "$work\lib" $cache } catch { if (-not (Test-Path -LiteralPath $cache)) { throw } }
     } finally {
-        Remove-Item $work -Recurse -Force -ErrorAction SilentlyContinue
+        Remove-Item -LiteralPath $work -Recurse -Force -ErrorAction SilentlyContinue
     }
 }
 
@@ -130,8 +139,9 @@ function Find-JBang {
     $commands = @(Get-Command jbang.cmd -All -ErrorAction SilentlyContinue | ForEach-Object { $_.Source }) +
         "$jbangDir\bin\jbang.cmd"
     foreach ($command in $commands) {
-        if (-not (Test-Path $command) -or (Test-Path "$(Split-Path $command)\.jbang\checksums")) { continue }
-        if (Test-Path "$(Split-Path $command)\.workshop") { continue }
+        if (-not (Test-Path -LiteralPath $command)) { continue }
+        if (Test-Path -LiteralPath "$(Split-Path $command)\.jbang\checksums") { continue }
+        if (Test-Path -LiteralPath "$(Split-Path $command)\.workshop") { continue }
         $version = cmd /c """$command"" --version 2>&1" | Select-Object -Last 1 # on stderr
         if ($version -match '^\d+\.\d+\.\d+$' -and [version] $version -ge $oldestJBang) { return $command }
         return
@@ -151,12 +161,17 @@ function Confirm-Java {
 
 trap { Fail "$_" }
 
-$aliases = (Get-Content "$PSScriptRoot\..\jbang-catalog.json" -Raw | ConvertFrom-Json).aliases.PSObject.Properties
+$catalog = Get-Content -LiteralPath "$PSScriptRoot\..\jbang-catalog.json" -Raw | ConvertFrom-Json
+# The maintainers' verbs rely on sh, signals and /proc.
+$unixGroups = 'Measure', 'Maintain'
+$unixOnly = $catalog.aliases.PSObject.Properties | Where-Object { $_.Value.group -in $unixGroups }
+if ($unixOnly.Name -ccontains $env:FIRST) { Fail "$env:FIRST does not work on Windows. Use WSL for it." }
+$aliases = $catalog.aliases.PSObject.Properties | Where-Object { $_.Value.group -notin $unixGroups }
 if ("$env:ASKED" -cmatch '^help (?!help )[a-z][a-z-]* ') { 'READY=help'; exit }
 # JBang's own `catalog list` names other catalogs only.
 if ($env:FIRST -ceq 'help' -or "$env:ASKED".Trim() -in '', 'catalog list', '-h', '--help', '--all') {
     $aliases | ForEach-Object { 'LINE={0,-12} {1}' -f $_.Name, $_.Value.description }
-    if ("$env:ASKED" -like '-*') { "LINE=jbang check --help explains a verb. Any other command line is JBang's own." }
+    if ("$env:ASKED" -like '-*') { "LINE=.\jbang.cmd check --help explains a verb. Other commands are JBang's own." }
     'READY=listed'
     exit
 }
@@ -180,7 +195,8 @@ if (Test-Path -LiteralPath "$PSScriptRoot\..\lib\judge.args") {
     if (-not $jdk) { Fail "found only JDK $(Get-Release $older), in $older. $how" }
     $alias = $aliases | Where-Object { $_.Name -ceq $env:FIRST }
     if ($alias.Value.script -ne 'shared/cli/Bench.java') {
-        Fail """$env:FIRST"" is not a verb of the offline archive on Windows. Run jbang.cmd to list the verbs."
+        Fail ("""$env:FIRST"" is not a verb of the offline archive on Windows. Run .\jbang.cmd to list the verbs. " +
+            'To start a node by itself, use a clone or WSL.')
     }
     "JAVA_HOME=$jdk"
     'READY=archive'
@@ -188,7 +204,7 @@ if (Test-Path -LiteralPath "$PSScriptRoot\..\lib\judge.args") {
 }
 
 $installed = Find-JBang
-if (-not $installed -and -not (Test-Path $cache)) { Install-JBang }
+if (-not $installed -and -not (Test-Path -LiteralPath $cache)) { Install-JBang }
 
 if (-not $jdk) {
     Say "found only JDK $(Get-Release $older), in $older; JBang fetches JDK $needed"
@@ -206,7 +222,8 @@ $jbangs = -split ('run build init edit cache export jdk config trust alias templ
     'wrapper')
 if ($aliases.Name -ccontains $env:FIRST) {
     'ALIAS=yes'
-} elseif ($env:FIRST -match '^[a-z0-9][a-z0-9-]*$' -and $env:FIRST -notin $jbangs -and -not (Test-Path $env:FIRST)) {
+} elseif ($env:FIRST -match '^[a-z0-9][a-z0-9-]*$' -and $env:FIRST -notin $jbangs -and
+    -not (Test-Path -LiteralPath $env:FIRST)) {
     'MISTYPED=yes' # a word that means nothing to JBang either
 }
 if ($installed) {

@@ -27,8 +27,10 @@ import bench.source.Guard;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
+import bench.support.Shell;
 import bench.support.Spelling;
 import bench.support.Stdout;
+import bench.support.Symbols;
 import bench.support.UserError;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -36,6 +38,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
@@ -86,8 +89,8 @@ public final class Bench {
     /** Runs a command line, with these verbs in addition to the users', and exits. */
     public static void run(List<Class<?>> moreVerbs, String[] arguments) {
         var sink = new Stdout(new FileOutputStream(FileDescriptor.out));
-        var stdout = new PrintWriter(sink, true, System.out.charset());
-        var stderr = new PrintWriter(System.err, true);
+        var stdout = Symbols.printingTo(sink, System.out.charset());
+        var stderr = Symbols.printingTo(System.err, System.err.charset());
         JvmDefaults.install(System.err);
         System.setIn(InputStream.nullInputStream()); // a node must not wait for what is not for it
         var exit = new Exit();
@@ -172,6 +175,10 @@ public final class Bench {
     }
 
     private static int tell(Exception problem, PrintWriter err) {
+        if (problem instanceof InvalidPathException name) {
+            err.println("\"" + name.getInput() + "\" cannot be the name of a file: " + name.getReason());
+            return ExitCodes.USAGE;
+        }
         int exitCode = switch (problem) {
             case SourceProblem atFault -> ExitCodes.FAIL;
             case UserError mistake -> mistake.exitCode();
@@ -209,12 +216,13 @@ public final class Bench {
         if (command.getParent() != null) {
             err.println(problem.getMessage());
             CommandLine.UnmatchedArgumentException.printSuggestions(problem, err);
-            err.println("See ./jbang " + command.getCommandName() + " --help");
+            err.println("See " + Shell.jbang() + " " + command.getCommandName() + " --help");
             return ExitCodes.USAGE;
         }
         if (arguments.length > 0 && arguments[0].equals("reset")) {
             err.println("there is no verb \"reset\". To get a starter back, move the exercise's file out of src, and"
-                    + " run ./jbang start in your workspace. Your other files and your progress stay as they are.");
+                    + " run " + Shell.jbang()
+                    + " start in your workspace. Your other files and your progress stay as they are.");
             return ExitCodes.USAGE;
         }
         var known = Repository.verbsAndStages();
@@ -222,7 +230,8 @@ public final class Bench {
                 arguments.length == 0
                         ? "a verb is missing."
                         : "there is no verb or stage \"" + arguments[0] + "\"." + Spelling.hint(arguments[0], known));
-        err.println("Choose one of " + String.join(", ", known) + ". Run ./jbang --all to see what each does.");
+        err.println("Choose one of " + String.join(", ", known) + ". Run " + Shell.jbang()
+                + " --all to see what each does.");
         return ExitCodes.USAGE;
     }
 }

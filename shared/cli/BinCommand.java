@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import bench.check.Target;
 import bench.launch.Executable;
+import bench.process.Platform;
+import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.UserError;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -35,6 +38,7 @@ public final class BinCommand extends Verb {
 
     @Override
     public Integer call() throws SourceProblem {
+        UserError.unlessUnix("bin, which writes a shell script for Maelstrom,");
         var targets = NodeNames.here().targets(words); // all mistakes are told before anything is made
         for (var target : targets) {
             var executable = make(target.file());
@@ -58,11 +62,16 @@ public final class BinCommand extends Verb {
         if (node.toString().isEmpty()) throw new UserError("the name of the program is empty");
         if (!Files.exists(node)) throw new UserError("there is no program " + node);
         if (Files.isDirectory(node)) throw new UserError(node + " is a folder; name a program");
-        var program = node.toString().endsWith(".java") ? make(node).script() : node;
-        if (!Files.isExecutable(program)) throw new UserError(node + " is not executable. Run: chmod +x " + node);
+        if (node.toString().endsWith(".java")) return commandOfSource(node);
         try {
-            requireInterpreter(program);
-            return List.of(program.toRealPath().toString()); // it is started in another folder
+            var program = node.toRealPath(); // it is started in another folder
+            if (!Platform.current().isUnix()) {
+                var searchPath = Objects.requireNonNullElse(System.getenv("PATH"), "");
+                return new Interpreter(Platform.current(), searchPath).command(program, firstLine(node));
+            }
+            if (!Files.isExecutable(node)) throw new UserError(node + " is not executable. Run: chmod +x " + node);
+            requireInterpreter(node);
+            return List.of(program.toString());
         } catch (IOException e) {
             throw new UserError(node + " cannot be read: " + UserError.reason(e));
         }
@@ -70,20 +79,33 @@ public final class BinCommand extends Verb {
 
     /** The system would say of a script whose interpreter is not there that the script is not. */
     private static void requireInterpreter(Path program) throws IOException {
-        if (!Files.isReadable(program)) return; // no script could be run so
+        var line = firstLine(program);
+        if (!line.startsWith("#!")) return;
+        if (line.endsWith("\r"))
+            throw new UserError(
+                    program + " has Windows line endings (CRLF), so it cannot be run. Convert them to LF.",
+                    ExitCodes.FAIL);
+        var interpreter = line.substring(2).strip().split("\\s", 2)[0];
+        if (!Files.isExecutable(Path.of(interpreter)))
+            throw new UserError(
+                    program + " names the interpreter " + interpreter
+                            + " in its first line, but that program does not exist",
+                    ExitCodes.FAIL);
+    }
+
+    private static String firstLine(Path program) throws IOException {
+        if (!Files.isReadable(program)) return ""; // no script could be run so
         try (var in = Files.newInputStream(program)) {
-            var line = new String(in.readNBytes(LONGEST_FIRST_LINE_BYTES), ISO_8859_1).split("\n", 2)[0];
-            if (!line.startsWith("#!")) return;
-            if (line.endsWith("\r"))
-                throw new UserError(
-                        program + " has Windows line endings (CRLF), so it cannot be run. Convert them to LF.",
-                        ExitCodes.FAIL);
-            var interpreter = line.substring(2).strip().split("\\s", 2)[0];
-            if (!Files.isExecutable(Path.of(interpreter)))
-                throw new UserError(
-                        program + " names the interpreter " + interpreter
-                                + " in its first line, but that program does not exist",
-                        ExitCodes.FAIL);
+            return new String(in.readNBytes(LONGEST_FIRST_LINE_BYTES), ISO_8859_1).split("\n", 2)[0];
+        }
+    }
+
+    private static List<String> commandOfSource(Path file) throws SourceProblem {
+        var script = Target.executableOf(file);
+        try {
+            return Executable.command(NodeSource.read(file), script);
+        } catch (IOException e) {
+            throw cannotBuild(script, e);
         }
     }
 
@@ -95,7 +117,11 @@ public final class BinCommand extends Verb {
         try {
             return Executable.make(file, script);
         } catch (IOException e) {
-            throw new UserError(script + " cannot be built: " + UserError.reason(e), ExitCodes.IO_ERROR);
+            throw cannotBuild(script, e);
         }
+    }
+
+    private static UserError cannotBuild(Path script, IOException cause) {
+        return new UserError(script + " cannot be built: " + UserError.reason(cause), ExitCodes.IO_ERROR);
     }
 }

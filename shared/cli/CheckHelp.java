@@ -2,6 +2,7 @@ package cli;
 
 import static java.util.stream.Collectors.joining;
 
+import bench.support.Shell;
 import java.util.List;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
@@ -68,6 +69,7 @@ final class CheckHelp {
 
     private static String examplesAndArgument(Help help) {
         String argument = help.commandSpec().positionalParameters().getFirst().description()[0];
-        return help.createHeading(EXAMPLES.replace("\n", "%n") + "STAGE|FILE: %s%n", argument);
+        return help.createHeading(
+                EXAMPLES.replace("./jbang", Shell.jbang()).replace("\n", "%n") + "STAGE|FILE: %s%n", argument);
     }
 }

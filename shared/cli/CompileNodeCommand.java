@@ -30,7 +30,7 @@ final class CompileNodeCommand implements Callable<Integer> {
     public Integer call() throws SourceProblem {
         try {
             List<String> command = NodeJar.build(file, folder.resolve("node.jar"));
-            String line = Shell.line(command);
+            String line = Shell.portable(command);
             Files.writeString(folder.resolve("command"), line + "\n");
         } catch (IOException e) {
             throw new UserError("cannot write to " + folder + ": " + UserError.reason(e), ExitCodes.IO_ERROR);

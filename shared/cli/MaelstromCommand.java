@@ -84,6 +84,7 @@ final class MaelstromCommand extends Verb {
 
     @Override
     public Integer call() throws SourceProblem {
+        UserError.unlessUnix("Maelstrom");
         var given = givenOptions();
         var targets = NodeNames.here().targets(words);
         var adocOut = new Output(

@@ -5,6 +5,7 @@ import bench.run.Stage;
 import bench.support.Repository;
 import bench.support.Spelling;
 import bench.support.UserError;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -129,7 +130,10 @@ final class NodeNames {
     }
 
     private static boolean isPath(String word) {
-        return word.endsWith(".java") || word.contains("/") || (!word.isBlank() && Files.exists(Path.of(word)));
+        return word.endsWith(".java")
+                || word.contains("/")
+                || word.contains(File.separator)
+                || (!word.isBlank() && Files.exists(Path.of(word)));
     }
 
     /** Finds a kept version by its name, or by the path of its file or its folder. */

@@ -3,6 +3,7 @@ package cli;
 import bench.support.Shell;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -18,7 +19,7 @@ public record Stamp(String command) {
     /** Returns the stamp of the verb that is running, with its arguments as they were typed. */
     public static Stamp of(CommandSpec verb) {
         return new Stamp(
-                "./jbang " + Shell.line(verb.commandLine().getParseResult().originalArgs()));
+                "./jbang " + Shell.portable(verb.commandLine().getParseResult().originalArgs()));
     }
 
     /**
@@ -27,8 +28,8 @@ public record Stamp(String command) {
      * @param text the file that {@code --text} names; the option is left out because a reader does not need it
      */
     public String prompt(Path text) {
-        String typed = command.replace(" --text " + Shell.quoted(text.toString()), "")
-                .replace(" " + Shell.quoted("--text=" + text), "");
+        String typed = command.replace(" --text " + Shell.portable(List.of(text.toString())), "")
+                .replace(" " + Shell.portable(List.of("--text=" + text)), "");
         return "$ " + typed + "\n";
     }
 

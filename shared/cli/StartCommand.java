@@ -1,5 +1,6 @@
 package cli;
 
+import bench.process.Platform;
 import bench.support.ExitCodes;
 import bench.support.Repository;
 import bench.support.Shell;
@@ -115,9 +116,9 @@ final class StartCommand extends Verb {
         print("Next, start the judge. It tests your code each time you save:");
         print("");
         if (!workspace.name().equals(".")) {
-            print("    cd " + Shell.quoted(workspace.name()));
+            print("    " + Platform.current().changeTo(workspace.name()));
         }
-        print("    ./jbang watch");
+        print("    " + Shell.jbang() + " watch");
         print("");
         print("Then edit " + workspace.folder().relativize(workspace.file(exercise)) + " (exercise " + exercise.id()
                 + ": " + exercise.title() + ").");

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -40,7 +41,7 @@ final class FileStorage implements Storage {
     /** The kernel may drop the pages of a failed fsync, so no later one can be trusted. Used by the syncer only. */
     private IOException syncFailure;
 
-    private FileStorage(Path directory, boolean isTemporary, RealTimeLoop loop) {
+    FileStorage(Path directory, boolean isTemporary, RealTimeLoop loop) {
         this.directory = directory;
         this.isTemporary = isTemporary;
         this.loop = loop;
@@ -132,7 +133,7 @@ final class FileStorage implements Storage {
         Path replacement = directory.resolve(REPLACEMENT_FILE);
         try {
             Files.write(replacement, bytes);
-            force(replacement);
+            force(replacement, WRITE);
             Files.move(replacement, path, ATOMIC_MOVE);
         } catch (IOException e) {
             throw failed("replace", path, e);
@@ -155,16 +156,20 @@ final class FileStorage implements Storage {
     private void forceAll(List<Path> files) {
         try {
             for (Path file : files) {
-                force(file);
+                force(file, WRITE);
             }
-            force(directory); // for new files and renames
+            // For new files and renames. Only a POSIX file system lets a program open a directory.
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                force(directory, READ);
+            }
         } catch (IOException e) {
             syncFailure = e;
         }
     }
 
-    private static void force(Path path) throws IOException {
-        try (var channel = FileChannel.open(path, READ)) {
+    /** Windows flushes a file only if it is open for writing. */
+    private static void force(Path path, OpenOption mode) throws IOException {
+        try (var channel = FileChannel.open(path, mode)) {
             channel.force(true);
         }
     }

@@ -82,7 +82,7 @@ public enum Markup {
 
     /** Returns a command that the reader can copy. */
     public String command(List<String> words) {
-        return commandLine(Shell.line(words));
+        return commandLine(Shell.portable(words));
     }
 
     /** Like {@link #command}, for words that are quoted already. */

@@ -39,11 +39,12 @@ public record Scores(
 
         /** Published figures are from the official run, so they are left out if options change it. */
         public static OfStage of(Stage stage, List<String> options, List<Row> rows) {
-            String arguments = (stage.runs().getFirst().arguments() + " " + Shell.line(options)).strip();
+            String arguments = (stage.runs().getFirst().arguments() + " " + Shell.portable(options)).strip();
             if (options.isEmpty()) {
                 return new OfStage(stage.id(), stage.title(), arguments, rows, Published.of(stage.id()));
             }
-            return new OfStage(stage.id(), stage.title() + ", with " + Shell.line(options), arguments, rows, List.of());
+            return new OfStage(
+                    stage.id(), stage.title() + ", with " + Shell.portable(options), arguments, rows, List.of());
         }
 
         public Stream<Grid> grids() {

@@ -121,7 +121,7 @@ public final class Sweep {
         Options options = axis instanceof OptionAxis ? asServed(trial.options(), samples) : trial.options();
         return new Sweeps.Row(
                 step.value,
-                Shell.line(step.arguments),
+                Shell.portable(step.arguments),
                 judged.verdict().word(),
                 judged.problem(),
                 Cost.of(samples),

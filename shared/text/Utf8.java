@@ -31,6 +31,12 @@ public final class Utf8 {
 
     private Utf8() {}
 
+    /** Decodes what came before a line feed. A program on Windows writes a carriage return there, which is dropped. */
+    public static String line(byte[] bytes) {
+        boolean hasReturn = bytes.length > 0 && bytes[bytes.length - 1] == '\r';
+        return new String(bytes, 0, hasReturn ? bytes.length - 1 : bytes.length, UTF_8);
+    }
+
     /** @throws OtherEncodingException if the file is not UTF-8 */
     public static String read(Path file) throws IOException {
         try (InputStream bytes = Files.newInputStream(file)) {

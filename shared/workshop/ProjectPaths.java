@@ -1,6 +1,6 @@
 package workshop;
 
-import bench.support.Shell;
+import bench.process.Platform;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -61,14 +61,14 @@ public record ProjectPaths(Path project, Path home) {
     /** Quotes an {@link #anchored} word for a shell whose working directory is the project. */
     public static String forShell(String anchored) {
         if (anchored.isEmpty()) {
-            return Shell.quoted(anchored);
+            return Platform.LINUX.quoted(anchored);
         }
         return Stream.of(ANCHOR.splitWithDelimiters(anchored, 0))
                 .map(part -> switch (part) {
                     case PROJECT -> "\"$PWD\"";
                     case HOME -> "\"$HOME\"";
                     case "" -> "";
-                    default -> Shell.quoted(part);
+                    default -> Platform.LINUX.quoted(part);
                 })
                 .collect(Collectors.joining());
     }

@@ -207,9 +207,7 @@ public final class Workspace {
 
     /** The command that runs this workspace's launcher from the working directory. */
     public String launcher() {
-        return folder.toString().isEmpty()
-                ? "./jbang"
-                : Shell.quoted(folder.resolve("jbang").toString());
+        return Shell.jbangIn(folder);
     }
 
     public Catalog catalog() {
@@ -388,7 +386,7 @@ public final class Workspace {
         return source(exercise)
                 .filter(source -> StarterVersions.isReplaced(exercise, source.text()))
                 .map(_ -> file(exercise) + " is an earlier starter, which this task and its hints do not describe."
-                        + " Delete it, and run ./jbang start . in the workspace to get the present one.");
+                        + " Delete it, and run " + Shell.jbang() + " start . in the workspace to get the present one.");
     }
 
     /** Whether the file exists and differs from the starter. A file that cannot be read counts as edited. */

@@ -3,6 +3,7 @@ package workshop;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import bench.source.NodeSource;
+import bench.support.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,8 @@ public final class WorkspacePom {
         }
         if (!lines.isEmpty()) {
             lines.addFirst("You have changed pom.xml, so it was kept. It lacks:");
-            lines.add("To add that, rename pom.xml, run ./jbang start, and copy your changes into the new one.");
+            lines.add("To add that, rename pom.xml, run " + Shell.jbang()
+                    + " start, and copy your changes into the new one.");
         }
         return lines;
     }

@@ -7,10 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordingFile;
@@ -69,6 +74,29 @@ class FileStorageTest {
         Path disk = folder.resolve("my disk");
         assertTrue(
                 forced.containsAll(Set.of(disk.toString(), disk.resolve("log").toString())), forced::toString);
+    }
+
+    /** Like Windows, a zip file has no POSIX attributes, and does not let a program open a directory. */
+    @Test
+    void syncSucceedsWhereADirectoryCannotBeOpened() throws IOException, InterruptedException {
+        try (FileSystem zip = FileSystems.newFileSystem(folder.resolve("disk.zip"), Map.of("create", "true"))) {
+            var storage = new FileStorage(Files.createDirectory(zip.getPath("/disk")), false, loop);
+            storage.append("log", new byte[] {1});
+            var synced = new CompletableFuture<Void>();
+            loop.submit(List.of(() -> {
+                Loop.Await<Void> done = loop.await(this);
+                storage.sync(done);
+                try {
+                    synced.complete(done.get());
+                } catch (UncheckedIOException e) {
+                    synced.completeExceptionally(e);
+                } finally {
+                    loop.close();
+                }
+            }));
+            loop.run();
+            assertEquals(Future.State.SUCCESS, synced.state(), synced::toString);
+        }
     }
 
     @Test

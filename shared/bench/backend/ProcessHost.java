@@ -3,13 +3,14 @@ package bench.backend;
 import bench.history.Installation;
 import bench.process.Children;
 import bench.process.NodeHeap;
+import bench.process.Platform;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import sim.engine.Engine;
 import sim.engine.Envelope;
 import sim.engine.Warning;
 import sim.runtime.NodeEnded;
+import text.Utf8;
 
 /**
  * A node that is a process: messages on its stdin and stdout, its log on stderr. Each of the three has a thread of its own, so
@@ -265,7 +267,7 @@ final class ProcessHost implements Endpoint {
     private void note(byte[] line) {
         var text = shown(line);
         remember(text);
-        listener.logged(id, new String(line, StandardCharsets.UTF_8));
+        listener.logged(id, Utf8.line(line));
         if (Installation.isSaidBy(text) || logged++ < LOG_LINES_KEPT)
             loop.submit(List.of(() -> engine.logUnrecorded(id, text)));
         trace(text);
@@ -304,7 +306,7 @@ final class ProcessHost implements Endpoint {
     }
 
     private static String shown(byte[] line) {
-        var text = new String(line, 0, Math.min(line.length, 4 * SHOWN_CHARACTERS), StandardCharsets.UTF_8);
+        var text = Utf8.line(Arrays.copyOf(line, Math.min(line.length, 4 * SHOWN_CHARACTERS)));
         return text.length() <= SHOWN_CHARACTERS ? text : text.substring(0, SHOWN_CHARACTERS) + "...";
     }
 
@@ -322,7 +324,7 @@ final class ProcessHost implements Endpoint {
     }
 
     private static String signal(int code) {
-        return code > 128 ? " (signal " + (code - 128) + ")" : "";
+        return Platform.current().isUnix() && code > 128 ? " (signal " + (code - 128) + ")" : "";
     }
 
     /** Looks whether the node computes on and on while it owes an answer. A task of the loop, for now and then. */

@@ -37,8 +37,8 @@ public record Target(String name, Path file, Optional<Stage> stage) {
         if (stage.isPresent())
             return new Target(word, Repository.root().resolve("challenges").resolve(word + ".java"), stage);
         if (word.equals("7"))
-            throw new UserError(
-                    "stage 7 is a broker, not a Maelstrom node. In a clone of the course, run: ./jbang check 7");
+            throw new UserError("stage 7 is a broker, not a Maelstrom node. In a clone of the course, run: "
+                    + Shell.jbang() + " check 7");
         if (word.isBlank()) throw new UserError("the name of a stage or a file is empty");
         var file = Path.of(word);
         if (!word.endsWith(".java") && !Files.exists(file)) throw new UserError(unknown(word));

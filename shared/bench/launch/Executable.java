@@ -2,6 +2,7 @@ package bench.launch;
 
 import bench.process.Children;
 import bench.process.NodeHeap;
+import bench.process.Platform;
 import bench.process.TrialStart;
 import bench.source.Compilation;
 import bench.source.NodeSource;
@@ -20,6 +21,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -95,6 +97,38 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
 
     /** As {@link #make(Path, Path)}, for a source that has been read already. */
     public static Executable make(NodeSource source, Path script) throws SourceProblem, IOException {
+        return underLock(source, script, (jar, stamp) -> {
+            var made = find(script, jar, stamp);
+            return made.isPresent() ? made.get() : make(source, script, jar, stamp);
+        });
+    }
+
+    /**
+     * Builds a node if necessary, and returns the command that starts it from any folder. That is {@code script} on a
+     * Unix. Elsewhere it is Java itself, with no start-up cache, because the training ends with a signal.
+     */
+    public static List<String> command(NodeSource source, Path script) throws SourceProblem, IOException {
+        if (Platform.current().isUnix()) {
+            return List.of(make(source, script).script().toRealPath().toString());
+        }
+        return underLock(source, script, (jar, stamp) -> {
+            var classes = Compilation.of(source);
+            var mainClass = source.mainClass(classes);
+            if (Files.notExists(jar)) {
+                writeJar(source, classes, mainClass, jar);
+                deleteOlder(script, jar.getParent(), stamp);
+            }
+            return javaCommand(flagsFor(source), jar, mainClass);
+        });
+    }
+
+    /** Finds or builds something from the jar that belongs to the present version of a source. */
+    private interface Builder<T> {
+        T build(Path jar, String stamp) throws SourceProblem, IOException;
+    }
+
+    private static <T> T underLock(NodeSource source, Path script, Builder<T> builder)
+            throws SourceProblem, IOException {
         TrialStart.require(Stream.concat(FLAGS.stream(), Stream.of("-version")).toList());
         var parts = Files.createDirectories(script.toAbsolutePath().normalize().resolveSibling("parts"));
         synchronized (Executable.class) { // the lock below is the whole JVM's
@@ -103,9 +137,7 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
             try (var channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 channel.lock(); // until the channel is closed
                 var stamp = stamp(source, parts);
-                var jar = parts.resolve(name + "-" + stamp + ".jar");
-                var made = find(script, jar, stamp);
-                return made.isPresent() ? made.get() : make(source, script, jar, stamp);
+                return builder.build(parts.resolve(name + "-" + stamp + ".jar"), stamp);
             }
         }
     }
@@ -126,20 +158,11 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
             throws SourceProblem, IOException {
         var classes = Compilation.of(source);
         var mainClass = source.mainClass(classes);
-        var flags = new ArrayList<>(FLAGS);
-        if (OwnThreads.in(source).isPresent()) {
-            flags.remove(ONE_CARRIER); // it would hide races between the node's own virtual threads
-        } else {
-            source.tryOut(classes, mainClass); // in this JVM, where a node may start no thread
-        }
-        Library.writeJar(classes, mainClass, jar);
+        writeJar(source, classes, mainClass, jar);
 
-        var java = Children.java();
+        var flags = flagsFor(source);
         var cache = cache(jar);
-        var command = new ArrayList<>(flags);
-        command.addFirst(java.toString());
-        NodeHeap.shareOf(1).ifPresent(command::add);
-        command.addAll(List.of("-cp", jar.toString(), mainClass)); // with -jar it would be opened, for its manifest
+        var command = javaCommand(flags, jar, mainClass);
         var whyNoCache = Training.run(command, cache, jar.resolveSibling(script.getFileName() + ".training"));
 
         if (whyNoCache.isEmpty()) flags.addFirst("-XX:AOTCache=" + cache);
@@ -147,13 +170,39 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
                 script,
                 SCRIPT.formatted(
                         STAMP + stamp,
-                        quoted(java),
+                        quoted(Children.java()),
                         quoted(jar),
                         String.join(" ", flags.stream().map(Executable::quoted).toList()),
                         NodeHeap.VARIABLE,
                         quoted(mainClass)));
         deleteOlder(script, jar.getParent(), stamp);
         return new Executable(script, jar, whyNoCache);
+    }
+
+    private static void writeJar(NodeSource source, Map<String, byte[]> classes, String mainClass, Path jar)
+            throws SourceProblem, IOException {
+        if (OwnThreads.in(source).isEmpty()) {
+            source.tryOut(classes, mainClass); // in this JVM, where a node may start no thread
+        }
+        var unfinished = jar.resolveSibling(jar.getFileName() + ".part"); // a jar that exists counts as built
+        Library.writeJar(classes, mainClass, unfinished);
+        Files.move(unfinished, jar, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static List<String> flagsFor(NodeSource source) throws SourceProblem {
+        var flags = new ArrayList<>(FLAGS);
+        if (OwnThreads.in(source).isPresent()) {
+            flags.remove(ONE_CARRIER); // it would hide races between the node's own virtual threads
+        }
+        return flags;
+    }
+
+    private static List<String> javaCommand(List<String> flags, Path jar, String mainClass) {
+        var command = new ArrayList<>(flags);
+        command.addFirst(Children.java().toString());
+        NodeHeap.shareOf(1).ifPresent(command::add);
+        command.addAll(List.of("-cp", jar.toString(), mainClass)); // with -jar it would be opened, for its manifest
+        return command;
     }
 
     private static void write(Path script, String text) throws IOException {
@@ -163,11 +212,12 @@ public record Executable(Path script, Path jar, Optional<String> whyNoCache) {
         Files.move(temporary, script, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** What the program was made of before. Nodes that run on it have their files open. */
+    /** What the program was made of before. Nodes that run on it have their files open, and Windows keeps those. */
     private static void deleteOlder(Path script, Path parts, String stamp) throws IOException {
         var older = Pattern.quote(script.getFileName().toString()) + "-(?!" + stamp + ")[0-9a-f]{16}\\.(jar|aot)";
         try (var files = Files.list(parts)) {
-            for (var file : files.toList()) if (file.getFileName().toString().matches(older)) Files.delete(file);
+            for (var file : files.toList())
+                if (file.getFileName().toString().matches(older)) file.toFile().delete();
         }
     }
 

@@ -100,7 +100,7 @@ public final class Children {
     }
 
     private static PrintStream startWatcher() throws IOException {
-        if (!Files.isExecutable(SHELL)) return new PrintStream(OutputStream.nullOutputStream());
+        if (!Platform.current().isUnix()) return new PrintStream(OutputStream.nullOutputStream());
         var shell = new ProcessBuilder(SHELL.toString(), "-c", WATCHER.formatted(MARKS_BEGIN))
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD) // whoever reads ours is not to wait for it
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
@@ -154,11 +154,6 @@ public final class Children {
         }
         processes.forEach(marks::remove);
         if (!processes.isEmpty()) tellWatcher(); // their ids may soon be somebody else's
-    }
-
-    /** Whether {@link #pause} works on this system. */
-    public static boolean canPause() {
-        return Files.isExecutable(SHELL);
     }
 
     /** Sends SIGSTOP to {@code process} and to everything that it has started. */

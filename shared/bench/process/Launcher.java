@@ -8,7 +8,7 @@ import java.util.List;
 public record Launcher(Path root) {
     /** Prepares a command whose progress and errors go to this JVM's stderr. */
     public ProcessBuilder builder(List<String> arguments) {
-        String script = System.getProperty("os.name").startsWith("Windows") ? "jbang.cmd" : "jbang";
+        String script = Platform.current().launcherName();
         var command =
                 new ArrayList<>(List.of(root.toAbsolutePath().resolve(script).toString()));
         command.addAll(arguments);

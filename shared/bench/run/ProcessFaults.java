@@ -1,6 +1,6 @@
 package bench.run;
 
-import bench.process.Children;
+import bench.process.Platform;
 import bench.workload.Options;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -40,7 +40,7 @@ public final class ProcessFaults {
     }
 
     public static boolean isPossible(Fault fault) {
-        return fault == Fault.PAUSE ? Children.canPause() : !SIMULATOR_ONLY.contains(fault);
+        return fault == Fault.PAUSE ? Platform.current().isUnix() : !SIMULATOR_ONLY.contains(fault);
     }
 
     private static String refusal(Fault fault) {

@@ -1,9 +1,9 @@
 package bench.support;
 
 import bench.process.Children;
+import bench.process.Platform;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -16,10 +16,7 @@ public final class Browser {
 
     /** Returns why no browser was opened, or nothing if one was. */
     public static Optional<String> open(String url) throws InterruptedException {
-        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-        List<String> command = system.startsWith("windows")
-                ? List.of("rundll32", "url.dll,FileProtocolHandler", url)
-                : List.of(system.startsWith("mac") ? "open" : "xdg-open", url);
+        List<String> command = Platform.current().inBrowser(url);
         try {
             Process opening = Children.startDetached(new ProcessBuilder(command)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)

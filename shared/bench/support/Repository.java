@@ -35,8 +35,7 @@ public final class Repository {
                 .filter(here::startsWith)
                 .map(here::relativize)
                 .orElseGet(Repository::root);
-        var launcher = folder.resolve("jbang").toString();
-        return launcher.equals("jbang") ? "./jbang" : Shell.quoted(launcher);
+        return Shell.jbangIn(folder);
     }
 
     /** The verbs and stages that can be run here, by their names. */

@@ -1,5 +1,6 @@
 package bench.support;
 
+import bench.process.Platform;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,9 +8,6 @@ import java.util.Optional;
 
 /** What we print on, which remembers what went wrong: nobody who prints asks. */
 public final class Stdout extends FilterOutputStream {
-    /** Nobody reads on, as after {@code | head}: that is no problem of ours. */
-    private static final String NO_READER = "Broken pipe";
-
     private String problem;
 
     public Stdout(OutputStream out) {
@@ -31,7 +29,7 @@ public final class Stdout extends FilterOutputStream {
         try {
             out.write(bytes, from, length);
         } catch (IOException e) {
-            if (problem == null && !NO_READER.equals(e.getMessage())) problem = e.getMessage();
+            if (problem == null && !Platform.current().isClosedPipe(e.getMessage())) problem = e.getMessage();
             throw e;
         }
     }

@@ -1,5 +1,6 @@
 package bench.support;
 
+import bench.process.Platform;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -23,6 +24,13 @@ public final class UserError extends RuntimeException {
     public static void unlessBetween(String option, long value, long least, long most) {
         if (value < least || value > most)
             throw new UserError(option + " is " + value + "; it must be between " + least + " and " + most);
+    }
+
+    /** @throws UserError on Windows, where {@code feature} needs WSL */
+    public static void unlessUnix(String feature) {
+        Platform.current().refusalOf(feature).ifPresent(refusal -> {
+            throw new UserError(refusal, ExitCodes.UNAVAILABLE);
+        });
     }
 
     /** A file that is given, but cannot be used. */

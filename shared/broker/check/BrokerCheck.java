@@ -7,7 +7,6 @@ import bench.check.Target;
 import bench.run.Outcome;
 import bench.run.StageBuilder;
 import bench.run.Trial;
-import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -71,11 +70,6 @@ public final class BrokerCheck {
                 throw new UserError(option + " does not apply to stage 7, which runs three real brokers." + " It takes "
                         + String.join(", ", OPTIONS) + ".");
             }
-        }
-        if (BrokerProgram.IS_WINDOWS) {
-            throw new UserError(
-                    "check 7 pauses brokers with SIGSTOP, which Windows does not have. Run it in WSL.",
-                    ExitCodes.UNAVAILABLE);
         }
     }
 

@@ -32,8 +32,6 @@ public record BrokerProgram(
     public static final int HEAP_MEGABYTES = 512;
     public static final String NEW_CLUSTER = "--new-cluster";
 
-    static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
-
     /** Returns the script of stage 7. */
     public static Path script() {
         return Repository.root().resolve("challenges").resolve("7.java");
@@ -41,6 +39,7 @@ public record BrokerProgram(
 
     /** Builds stage 7 with the launcher, which reports its progress and any errors on stderr. */
     public static BrokerProgram build() {
+        UserError.unlessUnix("Stage 7");
         if (!Files.isRegularFile(script())) {
             throw new UserError(
                     "there is no " + script() + ". Stage 7 needs a clone of the repository.", ExitCodes.UNAVAILABLE);

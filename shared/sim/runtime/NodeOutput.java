@@ -4,10 +4,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import text.Utf8;
 
 /** Leads what nodes under test print into their logs, where it goes too when they are processes. */
 public final class NodeOutput extends OutputStream {
@@ -50,7 +50,7 @@ public final class NodeOutput extends OutputStream {
         }
 
         private void end() {
-            log.accept(begun.toString(StandardCharsets.UTF_8));
+            log.accept(Utf8.line(begun.toByteArray()));
             begun.reset();
         }
 

@@ -39,7 +39,7 @@ public final class Distribution implements Closeable {
             ./jbang watch     judge the current exercise each time you save it
             ./jbang           list the other commands
 
-        Only Linux is tested. On Windows, use WSL.
+        On Windows, write .\\jbang.cmd for ./jbang, in cmd or PowerShell.
         To read the course, open book/index.html in a browser.
 
         The judge is already compiled, in lib. The licences of its libraries are in licenses.

@@ -87,7 +87,7 @@ public record Exercise(
 
     /** Returns the options and limits that a pass depends on, if a corrected assignment can change them. */
     public Optional<String> terms() {
-        return isAssigned() ? Optional.of(Shell.line(RunLimit.addedTo(options, limits))) : Optional.empty();
+        return isAssigned() ? Optional.of(Shell.portable(RunLimit.addedTo(options, limits))) : Optional.empty();
     }
 
     /** Returns the {@code check} command that makes the runs of this exercise's grade. */

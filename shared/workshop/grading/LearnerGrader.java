@@ -129,7 +129,7 @@ final class LearnerGrader {
     /** Replaces the paths of this machine with those of any workspace. */
     String portable(String text) {
         Path course = Repository.root().toAbsolutePath();
-        return text.replace(Shell.quoted(course.resolve("jbang").toString()), "./jbang")
+        return text.replace(Shell.jbangIn(course), "./jbang")
                 .replace(course.resolve("shared").toString(), "../shared")
                 .replace(folder + folder.getFileSystem().getSeparator(), "");
     }

@@ -1,9 +1,9 @@
 package workshop.judge;
 
 import bench.process.Children;
+import bench.process.Platform;
 import bench.source.SourceProblem;
 import bench.support.UserError;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,9 +45,7 @@ public final class Build {
     }
 
     private void execute(String command, Path folder) throws IOException, InterruptedException, SourceProblem {
-        boolean isWindows = File.separatorChar == '\\';
-        List<String> shell = isWindows ? List.of("cmd", "/c", command) : List.of("/bin/sh", "-c", command);
-        Process process = Children.start(new ProcessBuilder(shell)
+        Process process = Children.start(new ProcessBuilder(Platform.current().inShell(command))
                 .directory(folder.toAbsolutePath().toFile())
                 .redirectErrorStream(true));
         try {

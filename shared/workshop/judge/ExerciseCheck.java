@@ -124,11 +124,11 @@ public final class ExerciseCheck {
     private static Subject buildExecutable(Target target, Submission submission) throws SourceProblem, IOException {
         // A sandbox has little room, so each of a learner's executables replaces the one before.
         Path file = submission.isHandedIn() ? target.file().resolveSibling("HandedIn.java") : target.file();
-        Path script = Target.executableOf(file).toAbsolutePath();
-        Executable.make(submission.source(), script);
+        List<String> command = Executable.command(
+                submission.source(), Target.executableOf(file).toAbsolutePath());
         List<String> hazards = submission.source().hazardsAsProcess();
         List<Trial> trials = target.trials(submission.options());
-        return new Subject(target, ProcessRunner.of(List.of(script.toString()), hazards, Optional::empty, trials));
+        return new Subject(target, ProcessRunner.of(command, hazards, Optional::empty, trials));
     }
 
     /**

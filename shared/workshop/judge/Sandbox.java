@@ -2,6 +2,7 @@ package workshop.judge;
 
 import bench.check.Target;
 import bench.process.Children;
+import bench.process.Platform;
 import bench.support.ExitCodes;
 import bench.support.UserError;
 import java.io.File;
@@ -138,6 +139,10 @@ public final class Sandbox {
      * @throws UserError if it fails
      */
     static void requireStartable() {
+        Platform.current().refusalOf("The sandbox for the learners' code").ifPresent(refusal -> {
+            throw new UserError(
+                    refusal + " If you trust all of that code, grade with --no-sandbox.", ExitCodes.UNAVAILABLE);
+        });
         Children.Finished trial;
         try {
             trial = Children.run(around(WorkerProcess.command(SandboxTrial.class), TEMPORARY, List.of())

@@ -5,6 +5,7 @@ import bench.run.Stage;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
+import bench.support.Shell;
 import bench.support.UserError;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -163,8 +164,8 @@ public final class Notebook {
             out.println();
             out.println("Answer the questions on each page, and run this again before you commit. Your text stays.");
             if (workspace.exists() && Files.notExists(workspace.folder().resolve(".gitattributes"))) {
-                out.println(
-                        "To prepare the launcher for visitors and for Windows, run ./jbang start . in the workspace.");
+                out.println("To prepare the launcher for visitors and for Windows, run " + Shell.jbang()
+                        + " start . in the workspace.");
             }
             if (!Repository.isArchive()) {
                 out.println("To see the pages as a site, run: " + launcher() + " book --notebook --open");

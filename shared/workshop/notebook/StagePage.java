@@ -262,7 +262,7 @@ record StagePage(
                 .forEach((subject, svg) -> blocks.add(
                         plots.add(sweep.dimension() + "-" + subject, "The " + subject + " at each value", svg)));
         String method = SweepTable.method(sweep.constant().seeds()) + " A hollow point fails.\n";
-        String command = (Shell.line(commandOf(sweep)) + " " + sweep.givenOptions()).strip();
+        String command = (Shell.portable(commandOf(sweep)) + " " + sweep.givenOptions()).strip();
         blocks.add(folded("How to repeat this sweep", method, MARKUP.commandLine(command)));
         return Markup.join(blocks);
     }

@@ -258,7 +258,7 @@ record Versions(Workspace workspace, Stage stage) {
     }
 
     private String codeOf(WatchedProgram program) throws SourceProblem {
-        var code = new StringBuilder(program.build() + "\n" + Shell.line(program.arguments()));
+        var code = new StringBuilder(program.build() + "\n" + Shell.portable(program.arguments()));
         for (Path file : program.sourceFiles(workspace.folder())) {
             try {
                 code.append('\n').append(Files.readString(file, StandardCharsets.ISO_8859_1));

@@ -1,6 +1,7 @@
 package workshop.watch;
 
 import bench.process.Children;
+import bench.process.Platform;
 import java.io.IOError;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -98,6 +99,9 @@ final class TerminalScreen implements Screen {
 
     /** Stops the process group, as the terminal would for Ctrl-Z, and returns when the shell resumes it. */
     private void suspend() {
+        if (!Platform.current().isUnix()) {
+            return;
+        }
         releaseTerminal();
         try {
             Children.run(new ProcessBuilder("sh", "-c", "kill -s TSTP 0"));
