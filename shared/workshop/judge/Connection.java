@@ -15,7 +15,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One end of the Unix domain socket that carries the {@link WorkerProtocol}, as one line of JSON per message. A pipe
+ * One end of the socket that carries the {@link WorkerProtocol}, as one line of JSON per message. A pipe
  * would not do: a node can print to its JVM's stdout, and can open any pipe of the JVM again through {@code /proc}.
  */
 final class Connection {

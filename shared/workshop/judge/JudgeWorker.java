@@ -6,9 +6,8 @@ import bench.run.JvmDefaults;
 import bench.source.Watchdog;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,14 +41,14 @@ public final class JudgeWorker {
         this.parent = parent;
     }
 
-    /** @param arguments the path of the socket at which the parent waits */
+    /** @param arguments those of the {@link Rendezvous} at which the parent waits */
     public static void main(String[] arguments) {
         if (Sandbox.isInside()) {
             Confinement.forbidLoadingByName();
         }
         JvmDefaults.install(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
         try {
-            new JudgeWorker(new Connection(() -> SocketChannel.open(UnixDomainSocketAddress.of(arguments[0])))).serve();
+            new JudgeWorker(new Connection(() -> Rendezvous.connect(List.of(arguments)))).serve();
         } finally {
             Runtime.getRuntime().halt(0); // A node's threads and shutdown hooks must not keep the process alive.
         }

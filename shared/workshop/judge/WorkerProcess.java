@@ -3,13 +3,10 @@ package workshop.judge;
 import bench.process.Children;
 import bench.process.JvmCommand;
 import bench.process.NodeHeap;
+import bench.process.Platform;
 import bench.support.Repository;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,34 +40,6 @@ final class WorkerProcess {
         void onExit(WorkerProcess worker);
     }
 
-    /** A socket that takes one connection. The worker makes it before any node runs, so no node can make another. */
-    private record Rendezvous(ServerSocketChannel server, Path file) {
-        static Rendezvous open() throws IOException {
-            ServerSocketChannel server =
-                    ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(null);
-            Path file = ((UnixDomainSocketAddress) server.getLocalAddress()).getPath();
-            file.toFile().deleteOnExit();
-            return new Rendezvous(server, file);
-        }
-
-        SocketChannel accept() throws IOException {
-            try {
-                return server.accept();
-            } finally {
-                close();
-            }
-        }
-
-        void close() {
-            try {
-                server.close();
-                Files.deleteIfExists(file);
-            } catch (IOException _) {
-                // What is left is an empty file in the temporary folder.
-            }
-        }
-    }
-
     private WorkerProcess(Process process, Isolation isolation, Connection connection) {
         this.process = process;
         this.isolation = isolation;
@@ -78,11 +47,10 @@ final class WorkerProcess {
     }
 
     static WorkerProcess start(Path directory, Isolation isolation, Listener listener) throws IOException {
-        var rendezvous = Rendezvous.open();
+        var rendezvous = Rendezvous.open(Platform.current());
         Process process;
         try {
-            process = Children.start(
-                    builder(directory, isolation, rendezvous.file()).redirectErrorStream(true));
+            process = Children.start(builder(directory, isolation, rendezvous).redirectErrorStream(true));
         } catch (IOException e) {
             rendezvous.close();
             throw e;
@@ -95,9 +63,10 @@ final class WorkerProcess {
         return worker;
     }
 
-    private static ProcessBuilder builder(Path directory, Isolation isolation, Path socket) throws IOException {
+    private static ProcessBuilder builder(Path directory, Isolation isolation, Rendezvous rendezvous)
+            throws IOException {
         var java = new ArrayList<>(command(JudgeWorker.class));
-        java.add(socket.toAbsolutePath().toString());
+        java.addAll(rendezvous.arguments());
         if (isolation == Isolation.NONE) {
             return new ProcessBuilder(java).directory(directory.toAbsolutePath().toFile());
         }
@@ -105,7 +74,7 @@ final class WorkerProcess {
             return Sandbox.around(
                     java,
                     directory,
-                    Stream.concat(submission, Stream.of(socket)).toList());
+                    Stream.concat(submission, rendezvous.file().stream()).toList());
         }
     }
 
