@@ -18,10 +18,10 @@ package site;
 
 import bench.support.Location;
 import bench.support.Stdout;
+import bench.support.Symbols;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import picocli.CommandLine;
@@ -51,7 +51,7 @@ public final class Book {
 
     public static void main(String[] arguments) {
         var sink = new Stdout(new FileOutputStream(FileDescriptor.out));
-        var stdout = new PrintWriter(sink, true, System.out.charset());
+        var stdout = Symbols.printingTo(sink, System.out.charset());
         int exitCode = commandLine().setOut(stdout).execute(arguments);
         stdout.flush();
         sink.problem().ifPresent(problem -> System.err.println("stdout cannot be written: " + problem));

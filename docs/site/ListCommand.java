@@ -1,5 +1,6 @@
 package site;
 
+import bench.support.Shell;
 import bench.support.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class ListCommand implements Callable<Integer> {
         out.println();
         out.println("server, all: messages per operation, between servers and in total");
         out.println("ms: median broadcast latency, or max lag of a log");
-        out.println("Read a chapter with ./jbang read 3d. Test its solution with ./jbang check 3d.");
+        out.println("Read a chapter with %1$s read 3d. Test its solution with %1$s check 3d.".formatted(Shell.jbang()));
         out.flush();
         return 0;
     }

@@ -1,5 +1,6 @@
 package site;
 
+import bench.support.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,11 +64,12 @@ public final class NotebookSite implements Publication {
                 .filter(folder -> Stream.of(".workshop", "progress.json", "notebook/measured")
                         .anyMatch(sign -> Files.exists(folder.resolve(sign))))
                 .findFirst()
-                .orElseThrow(() -> new Book.Refusal(
-                        "there is no workspace here. Change to yours, or create one with: ./jbang start"));
+                .orElseThrow(() -> new Book.Refusal("there is no workspace here. Change to yours, or create one with: "
+                        + Shell.jbang() + " start"));
         if (!Files.isDirectory(workspace.resolve(FOLDER))) {
             throw new Book.Refusal("there is no " + workspace.resolve(FOLDER)
-                    + " folder yet. Pass an exercise, and then write its page with: ./jbang score --notebook");
+                    + " folder yet. Pass an exercise, and then write its page with: " + Shell.jbang()
+                    + " score --notebook");
         }
         return workspace;
     }

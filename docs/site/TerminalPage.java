@@ -1,5 +1,6 @@
 package site;
 
+import bench.support.Shell;
 import bench.support.TextTable;
 import bench.support.WordWrap;
 import java.util.ArrayList;
@@ -147,7 +148,7 @@ public final class TerminalPage {
         var drawn = block.selectFirst("svg");
         var words =
                 drawn != null ? drawn.attr("aria-label") : block.select("img").attr("alt");
-        paragraph(styled(SOFT, "[picture: " + words + "; see ./jbang book]"), indent);
+        paragraph(styled(SOFT, "[picture: " + words + "; see " + Shell.jbang() + " book]"), indent);
     }
 
     private void table(Element table) {

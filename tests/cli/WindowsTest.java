@@ -41,7 +41,7 @@ class WindowsTest {
 
         CommandResult check = run("check", node.toString(), "--seeds", "1");
 
-        check.assertExitsWith(ExitCodes.FAIL, ".\\jbang.cmd check \"" + node + "\" ", "  x wrong");
+        check.assertExitsWith(ExitCodes.FAIL, ".\\jbang.cmd check \"" + node + "\" ", "  x mismatch");
     }
 
     @ParameterizedTest
