@@ -161,7 +161,7 @@ public record Row(
                                 markup.sentence(tally.example().anomaly()));
                 blocks.add(markup.paragraph(sentence)
                         + markup.commandLine(
-                                check + " " + Shell.line(tally.example().options())));
+                                check + " " + Shell.portable(tally.example().options())));
             }
         });
         return Markup.join(blocks);

@@ -126,7 +126,7 @@ record StagePage(
         String runs = Markup.join(results.rows().stream()
                 .map(row -> row.replays(
                         MARKUP,
-                        Shell.line(List.of(
+                        Shell.portable(List.of(
                                 "./jbang",
                                 "check",
                                 results.stage().id(),
