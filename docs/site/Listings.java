@@ -6,12 +6,13 @@ import org.jsoup.nodes.Element;
 /** The code on a page: highlighted, with a way to copy it, and with a link to the file that it is from. */
 final class Listings {
     private static final int LONGEST_VALUE = 24; // longer ones are words, and have a line of their own on a phone
+    private static final int MAX_FIGURES_PER_LINE = 6; // on a phone
 
     /** The space between a number and what it is of. */
     private static final String UNBROKEN = "(?<=\\b(?:p\\d\\d|max|lag)) (?=\\d)|(?<=\\d) (?=%)";
 
-    /** A cell with figures, or with the change in one. */
-    private static final String FIGURES = "(?:[\\d.,() -]|p(?=\\d)|max|worst|lag)+|[+-]\\d+\\h%|about the same";
+    /** A cell with figures, or with their change, range or ratio. */
+    private static final String FIGURES = "(?:[\\d.,()%+x\\h-]|p(?=\\d)|max|worst|lag|to)+|about the same";
 
     private Listings() {}
 
@@ -79,7 +80,11 @@ final class Listings {
             if (column.hasClass("figures")) heading.addClass("figures");
             if (column.hasClass("words")) heading.addClass("words");
         }
-        if (table.select("th.figures").size() > 1) table.addClass("metrics");
+        int figures = table.select("th.figures:not(:first-child, .words)").size();
+        if (figures > 1) {
+            int lines = Math.ceilDiv(figures, MAX_FIGURES_PER_LINE);
+            table.addClass("metrics").attr("style", "--columns: " + Math.ceilDiv(figures, lines));
+        }
     }
 
     /** @param line as {@link Excerpt} writes it */
