@@ -33,7 +33,6 @@ final class SlideDeck {
         <link rel="stylesheet" href="pictures.css">
         <link rel="stylesheet" href="book.css">
         <link rel="stylesheet" href="slides.css">
-        <script src="slides.js" defer></script>
         </head>
         <body>
         <main></main>
@@ -42,6 +41,7 @@ final class SlideDeck {
         <button value="ArrowLeft">Previous</button><button value="ArrowRight">Next</button>
         <button value="n">Notes (N)</button><button value="f">Full screen (F)</button>
         </footer>
+        <script src="slides.js"></script>
         </body>
         </html>
         """;

@@ -10,6 +10,7 @@ import org.jsoup.nodes.Entities;
 
 /** What is around the text of a page: the map of the course with where one is, and the ways on. */
 final class Template {
+    /** The scripts measure the page, and are not deferred, because Safari would run them before the styles apply. */
     private static final String FRAME = """
         <!DOCTYPE html>
         <html lang="en">
@@ -21,11 +22,6 @@ final class Template {
         <link rel="icon" href="data:,">
         <link rel="stylesheet" href="pictures.css">
         <link rel="stylesheet" href="book.css">
-        <script src="knob.js" defer></script>
-        <script src="questions.js" defer></script>
-        <script src="book.js" defer></script>
-        <script src="search.js" defer></script>
-        <script src="slides.js" defer></script>
         </head>
         <body>
         <a class="skip" href="#text">Skip to the content</a>
@@ -40,6 +36,11 @@ final class Template {
         </header>
         <main id="text"></main>
         <nav id="map" aria-label="Contents"></nav>
+        <script src="knob.js"></script>
+        <script src="questions.js"></script>
+        <script src="book.js"></script>
+        <script src="search.js"></script>
+        <script src="slides.js"></script>
         </body>
         </html>
         """;

@@ -171,11 +171,14 @@
   field.addEventListener("input", showResults);
   field.addEventListener("focus", showResults);
   list.addEventListener("click", close);
-  search.addEventListener("focusout", event => {
-    if (!search.contains(event.relatedTarget)) {
-      close();
-    }
-  });
+  // Safari does not focus a clicked link, so a loss of the focus does not show that the reader has left.
+  for (const type of ["pointerdown", "focusin"]) {
+    document.addEventListener(type, event => {
+      if (!search.contains(event.target)) {
+        close();
+      }
+    });
+  }
   search.addEventListener("keydown", event => {
     if (event.key === "Escape") {
       field.focus();

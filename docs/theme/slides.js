@@ -151,9 +151,17 @@
       if (key in STEPS) {
         this.#goTo(this.#index + STEPS[key]);
       } else if (key === "f") {
-        document.documentElement.requestFullscreen();
+        this.#toggleFullScreen();
       } else if (!this.#hasNotes) {
         open(`?notes${location.hash}`, "notes", "width=900,height=760");
+      }
+    }
+
+    #toggleFullScreen() {
+      if (document.fullscreenElement) {
+        document.exitFullscreen();
+      } else {
+        document.documentElement.requestFullscreen();
       }
     }
 

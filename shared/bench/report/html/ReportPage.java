@@ -23,6 +23,17 @@ public final class ReportPage {
 
     private static final String FOLDER = "shared/bench/report/html/page";
     private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
+
+    /** uPlot formats numbers in the browser's language, which can be invalid. The rest of the page uses English. */
+    private static final String CHARTS = """
+        /* uPlot
+        %s*/
+        {
+        const navigator = { language: "en-US" };
+        %s
+        }\
+        """;
+
     private static final String DATA_BEGIN = "<script type=\"application/json\" id=\"run-data\">";
     private static final String DATA_END = "</script>";
 
@@ -125,7 +136,7 @@ public final class ReportPage {
     }
 
     private static ReportPage assemble(PageFiles files) throws IOException {
-        String charts = "/* uPlot\n" + library("LICENSE") + "*/\n" + library("dist/uPlot.iife.min.js");
+        String charts = CHARTS.formatted(library("LICENSE"), library("dist/uPlot.iife.min.js"));
         String style = library("dist/uPlot.min.css") + "\n" + files.read("report.css");
         return new ReportPage(fill(files, files.read("report.html"), charts, files.join(SCRIPTS), style));
     }
