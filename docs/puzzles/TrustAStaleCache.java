@@ -8,7 +8,7 @@ import java.util.List;
 final class TrustAStaleCache extends Puzzle {
     TrustAStaleCache() {
         super("5c", "Trust a stale cache", 2);
-        goal("Hide an acknowledged message from every poll.", List.of("unseen"));
+        goal("Hide an acknowledged message from the last poll.", List.of("unseen"));
         narrate(TrustAStaleCache::tell);
         legend("In lin-kv, k1/0 is the slot at offset 0 of the log k1. `tryClaim` is a compare-and-set (cas) that fails"
                 + " if another send has taken the slot. `fetch` reads a slot, and is empty if the slot is free.");

@@ -70,16 +70,22 @@ record Turn(Position before, Move move, Position after) {
         var byServer = new TreeMap<String, List<String>>();
         for (Position.Field field :
                 Stream.concat(changedFields().stream(), removed).toList()) {
-            byServer.computeIfAbsent(field.server(), _ -> new ArrayList<>())
-                    .add(field.name() + " " + describeChange(field, wording));
+            byServer.computeIfAbsent(field.server(), _ -> new ArrayList<>()).add(describeField(field, wording));
         }
         return byServer.entrySet().stream()
                 .map(server -> server.getKey() + ": " + String.join(", ", server.getValue()) + ".")
                 .toList();
     }
 
-    private String describeChange(Position.Field field, Wording wording) {
+    private String describeField(Position.Field field, Wording wording) {
         List<String> elements = find(field, after).map(Position.Field::elements).orElse(List.of());
+        if (field.name().equals(Fields.Derived.AWAITED_REPLIES.fieldName)) {
+            return elements.isEmpty() ? "awaits no reply" : field.name() + " " + elements.getFirst();
+        }
+        return field.name() + " " + describeChange(field, elements, wording);
+    }
+
+    private String describeChange(Position.Field field, List<String> elements, Wording wording) {
         if (elements.isEmpty()) {
             return "= none";
         }

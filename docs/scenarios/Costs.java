@@ -13,6 +13,7 @@ import bench.source.Nodes;
 import bench.source.SourceProblem;
 import bench.support.ExitCodes;
 import bench.support.Repository;
+import bench.support.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,9 +78,8 @@ public final class Costs {
         }
         String name = arguments.length == 1 ? stage + "-costs" : String.join("-", arguments);
         Path file = Repository.root().resolve("docs/measured/stages/" + name + ".adoc");
-        String table = new MarkupTable(rows.getFirst(), rows.subList(1, rows.size())).asciiDoc();
-        Files.writeString(file, table);
-        System.out.print(table);
+        Files.writeString(file, new MarkupTable(rows.getFirst(), rows.subList(1, rows.size())).asciiDoc());
+        new TextTable(rows, "  ").lines().forEach(System.out::println);
     }
 
     private static List<List<String>> retryStorm() throws IOException {

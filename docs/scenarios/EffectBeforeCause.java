@@ -43,12 +43,12 @@ final class EffectBeforeCause implements Scenario {
         cluster.runFor(ofMillis(130));
         narration.observe(transactions.read("n1", 3)).both(Map.of(3, 41), "It reaches n1, where a client reads it.");
 
-        narration.step("That client writes the answer, 42, to key 4. Then a client of n2 reads both keys.");
+        narration.step("The client of n1 writes the answer, 42, to key 4. Then a client of n2 reads both keys.");
         transactions.write("n1", Map.of(4, 42));
         cluster.runFor(ofMillis(150));
         narration
                 .observe(transactions.read("n2", 3, 4))
-                .ask("Will that client see the question?", values -> values.containsKey(3))
+                .ask("Will the client of n2 see the question?", values -> values.containsKey(3))
                 .firstAttempt(Map.of(4, 42), "It sees the answer without the question.")
                 .solution(Map.of(3, 41, 4, 42), "It sees both, because n1 has forwarded the question.");
     }

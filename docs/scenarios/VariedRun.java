@@ -13,10 +13,12 @@ import java.util.TreeMap;
 import score.Experiments;
 import score.Figure;
 import score.Samples;
+import text.Plural;
 
 /** A stage's first official run with further options of {@code check}. Designs are named as in {@link Costs#file}. */
 record VariedRun(String stage, String options, int seeds) {
     CheckResult check(String design) throws SourceProblem {
+        System.err.println("Simulating " + design + " " + options + ", with " + Plural.count(seeds, "seed") + " ...");
         Trial trial = Stage.find(stage).orElseThrow().runs().getFirst().with(List.of(options.split(" ")));
         Subject subject = Subject.simulated(Costs.file(design));
         return Checks.run(CheckRequest.exactly(subject, List.of(trial), new SeedChoice.First(seeds)));

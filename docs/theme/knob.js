@@ -80,10 +80,11 @@
 
       const initial = this.runs.find(run => run.isSolution) ?? this.runs[0];
       this.design = initial.design;
+      this.initialPosition = this.runsOfDesign().indexOf(initial);
       this.slider = element("input", {
         type: "range",
         max: String(this.runsOfDesign().length - 1),
-        value: String(this.runsOfDesign().indexOf(initial)),
+        value: String(this.initialPosition),
         ariaLabel: this.label,
         oninput: () => this.update(),
       });
@@ -168,7 +169,7 @@
         bar.classList.toggle("selected", run === selected);
         bar.classList.toggle("fails", run.fails);
         plot.append(bar);
-        if (position % 2 === 0) {
+        if (position % 2 === this.initialPosition % 2) {
           plot.append(shape("text", { x: x + pitch / 2, y: bottom + 12, "text-anchor": "middle" }, run.millis));
         }
       });

@@ -87,7 +87,7 @@ class PuzzleFrame {
       if (data.version !== PUZZLE_VERSION) {
         fail();
       } else if (script === this.#script) {
-        const player = new PuzzlePlayer(data, address => this.#remember(address));
+        const player = new PuzzlePlayer(data, address => this.#remember(address), addHistoryEntry);
         setChildren(this.element, player.elements);
         begin(player);
       }
@@ -105,6 +105,13 @@ function savePositions(fragment) {
   history.replaceState({ version: PUZZLE_VERSION, positions: puzzleFrames.map(frame => frame.address) }, "", fragment);
 }
 
+/** Lets Back return to the design that the reader is leaving. In a slide's frame, Back belongs to the deck. */
+function addHistoryEntry() {
+  if (parent === window) {
+    history.pushState(history.state, "");
+  }
+}
+
 /** An address goes to the frame of its puzzle, or else to the page's last frame. */
 function followPuzzleAddress() {
   const lastFrame = puzzleFrames[puzzleFrames.length - 1];
@@ -120,8 +127,10 @@ function followPuzzleAddress() {
  */
 function restorePositions(positions) {
   puzzleFrames.forEach((frame, index) => {
-    const saved = positions[index];
-    if (saved && (saved.name !== frame.address?.name || saved.design !== frame.address.design)) {
+    const start = { name: frame.ownPuzzle, design: 0, checksum: undefined, choices: [] };
+    const saved = positions[index] ?? start;
+    const shown = frame.address ?? start;
+    if (saved.name !== shown.name || saved.design !== shown.design) {
       frame.restore(saved);
     }
   });

@@ -7,6 +7,7 @@ const PUZZLE_CHANGED = "This puzzle has changed since the link was made, so it b
 class PuzzlePlayer {
   #data;
   #onChange;
+  #onLeaveDesign;
   #designIndex = 0;
   #walk;
   /** Whether the reader has been told that the design is the solution. */
@@ -39,10 +40,12 @@ class PuzzlePlayer {
   /**
    * @param {PuzzleData} data
    * @param {(address: PuzzleAddress) => void} onChange gets each new position, except one that is restored
+   * @param {() => void} onLeaveDesign is called before the reader opens another design
    */
-  constructor(data, onChange) {
+  constructor(data, onChange, onLeaveDesign) {
     this.#data = data;
     this.#onChange = onChange;
+    this.#onLeaveDesign = onLeaveDesign;
     this.#walk = new PuzzleWalk(this.#design.graph, []);
     setChildren(this.#body,
       element("div", {}, this.#picture, this.#legend, this.#results),
@@ -95,6 +98,9 @@ class PuzzlePlayer {
 
   /** @param {number} design */
   #open(design) {
+    if (design !== this.#designIndex) {
+      this.#onLeaveDesign();
+    }
     this.follow({ name: this.#data.heading.name, design, checksum: undefined, choices: [] });
   }
 
@@ -118,9 +124,11 @@ class PuzzlePlayer {
     const focused = document.activeElement;
     const place = moves().findIndex(each => each === focused);
     this.#draw();
-    if (focused && !focused.checkVisibility()) {
+    /** @param {Element} each */
+    const isShown = each => each.getClientRects().length > 0;
+    if (focused && !isShown(focused)) {
       const candidates = [moves()[place], place >= 0 && moves().at(-1), this.#onward.querySelector("button, a"), this.#undo];
-      candidates.filter(each => each instanceof HTMLElement).find(each => each.checkVisibility())?.focus({ preventScroll: true });
+      candidates.filter(each => each instanceof HTMLElement).find(isShown)?.focus({ preventScroll: true });
     }
   }
 
@@ -189,6 +197,10 @@ class PuzzlePlayer {
   #showNextMove() {
     if (this.#design.kind === "SOLUTION") {
       this.#judgeClaim();
+      return;
+    }
+    if (this.#walk.position.verdict) {
+      this.#drawNote("This position is a win already. Undo, or start again.");
       return;
     }
     const choice = this.#walk.shortestWin()?.[0];

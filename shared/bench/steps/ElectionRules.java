@@ -61,11 +61,16 @@ public final class ElectionRules {
             .forbids(
                     Step.Elected.class,
                     step -> !step.node().isMajority(step.node().voters()),
-                    step -> "became leader of term %d with the votes of %s, out of %s"
+                    step -> "became leader of term %d with %s (members: %s)"
                             .formatted(
                                     step.node().term(),
-                                    step.node().voters(),
-                                    step.node().configurations().getLast()));
+                                    step.node().voters().isEmpty()
+                                            ? "no votes"
+                                            : "the votes of "
+                                                    + String.join(
+                                                            " and ", step.node().voters()),
+                                    String.join(
+                                            ", ", step.node().configurations().getLast())));
 
     public static final StepRule ONE_LEADER = new StepRule(
                     "8a", "one leader", "Only the one winner of a term's election acts as leader in that term.")
