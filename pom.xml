@@ -237,6 +237,12 @@
             <version>4.11.3</version>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <groupId>org.seleniumhq.selenium</groupId>
+            <artifactId>selenium-remote-driver</artifactId>
+            <version>4.55.0</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

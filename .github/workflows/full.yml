@@ -33,5 +33,8 @@ jobs:
           sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict
       - if: github.event_name == 'pull_request'
         run: .ci/run
+      # The full run also uses WebKit. The runner has Firefox and geckodriver.
+      - if: github.event_name != 'pull_request'
+        run: sudo apt-get install -y --no-install-recommends webkit2gtk-driver xvfb
       - if: github.event_name != 'pull_request'
         run: .ci/run --full

@@ -4,7 +4,7 @@
 //DEPS org.slf4j:slf4j-nop:2.0.20
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES Exhibition.java
-//SOURCES PlayPage.java
+//SOURCES PlayPage.java PlayServer.java
 //SOURCES ../../shared/bench/support/Grid.java
 //SOURCES ../../shared/bench/support/TextTable.java
 //SOURCES ../../shared/bench/support/WordWrap.java

@@ -5,11 +5,13 @@
 //DEPS com.microsoft.playwright:playwright:1.64.0
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
+//DEPS org.seleniumhq.selenium:selenium-remote-driver:4.55.0
 //DEPS org.slf4j:slf4j-nop:2.0.20
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //SOURCES *Test.java
-//SOURCES Accessibility.java Exhibition.java PlayPage.java Reports.java StaticHost.java Visitor.java
+//SOURCES Accessibility.java Exhibition.java OtherBrowser.java PlayPage.java PlayServer.java Reports.java
+//SOURCES StaticHost.java Visitor.java
 //SOURCES ../testing/FullRun.java ../testing/Matrix.java
 //FILES junit-platform.properties=../resources/junit-platform.properties
 //MAIN browser.BookInBrowser

@@ -79,6 +79,7 @@ class ChapterTest {
     void aKnobStartsAtTheSolutionAndCopiesTheSelectedCommand(Page page) {
         page.navigate(visitor.address("3d.html"));
         String millis = page.locator(".knob-runs strong").textContent();
+        assertTrue(page.locator(".knob-plot text:text-is('" + millis + "')").count() > 0, "does not label " + millis);
         List<String> limits = page.locator(".knob text.limit").allTextContents();
         assertTrue(limits.equals(List.of("limit 30", "limit 400", "limit 600")), "draws " + limits);
         page.locator(".knob [value=tree]").check();

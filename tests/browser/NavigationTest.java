@@ -43,6 +43,7 @@ class NavigationTest {
             entry("troublesh", "setup.html#troubleshooting"),
             entry("start the broker", "commands.html#start-the-broker"),
             entry("--latency-dist", "commands.html#check"),
+            entry("changelog", "changelog.html"),
             entry("IntelliJ", "setup.html#troubleshooting"),
             entry("NullPointerException", "setup.html#troubleshooting"),
             entry("G1a", "glossary.html#aborted-read"),
@@ -122,6 +123,8 @@ class NavigationTest {
         requireInView(page.locator(".puzzle-player .cluster-map"));
         requireInView(page.locator(".puzzle-row").last());
         requireInView(page.getByText("Read chapter 1"));
+        page.setViewportSize(1366, 650);
+        requireInView(page.locator(".puzzle-row").last());
     }
 
     /** Serves the site as GitHub Pages serves a project's: in a folder, with nothing at the root. */

@@ -1,42 +1,25 @@
 package browser;
 
-import bench.process.Children;
-import bench.process.Launcher;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 
 /** A running {@code ./jbang play}, and a browser page that shows it. */
 final class PlayPage implements AutoCloseable {
     private final Page page;
-    private final Process server;
-    private final String url;
+    private final PlayServer server;
     private int presses;
 
     PlayPage(Path root, Page page, String... arguments) {
-        var command = new ArrayList<>(List.of("play", "--no-open"));
-        command.addAll(List.of(arguments));
         this.page = page;
-        try {
-            server = Children.start(new Launcher(root).builder(command));
-            url = server.inputReader().readLine();
-            if (url == null) {
-                throw new IOException(String.join(" ", command) + " printed no address");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        page.navigate(url);
+        server = PlayServer.start(root, arguments);
+        page.navigate(server.url());
         awaitReply();
     }
 
     /** Returns the beginning of the address of every request to this server. */
     String origin() {
-        return url.substring(0, url.indexOf('?'));
+        return server.url().substring(0, server.url().indexOf('?'));
     }
 
     /** Presses each button, and waits for the server's reply. */
@@ -73,8 +56,6 @@ final class PlayPage implements AutoCloseable {
     @Override
     public void close() {
         page.navigate("about:blank");
-        server.destroy();
-        server.onExit().join();
-        Children.kill(List.of(server));
+        server.close();
     }
 }

@@ -127,7 +127,9 @@ class PlayTest {
             assertTrue(page.textContent("#replies").contains("ok: broadcast"), "shows no reply");
             assertTrue(gap(page, "#requests .primary", "#replies li") < 20, "the reply is far from Send");
             assertTrue(gap(page, "#actions", "html") <= 768, "the last list ends below the screen");
-            assertTrue(ScenarioTest.distances(page, 1, 4, 5, 20).equals(List.of(1.0, 1.0, 2.0, 2.0)), "shows no tree");
+            assertTrue(
+                    ScenarioTest.distances(page.locator("#view"), 1, 4, 5, 20).equals(List.of(1.0, 1.0, 2.0, 2.0)),
+                    "shows no tree");
             visitor.requireAccessible(page);
         }
     }

@@ -158,6 +158,7 @@ class PlayVerdictTest {
         page.navigate(visitor.address("8a.html") + "#play2-ElectTwoLeaders-0-15pyn5s.0.0");
 
         requireText(page, ".puzzle-note", "another rule");
+        requireText(page, ".puzzle-note", "with no votes");
         requireText(page, ".puzzle-note", "votes from a majority");
     }
 }

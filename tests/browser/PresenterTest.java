@@ -96,6 +96,15 @@ class PresenterTest {
     }
 
     @Test
+    void oneKeyEntersAndLeavesTheFullScreen(Page projector) {
+        projector.navigate(visitor.address(DECK));
+        projector.keyboard().press("f");
+        projector.waitForFunction("document.fullscreenElement !== null");
+        projector.keyboard().press("f");
+        projector.waitForFunction("document.fullscreenElement === null");
+    }
+
+    @Test
     void thePlayersMoveInBothWindows(Page projector) {
         Page notes = openNotes(projector, visitor.address(DECK));
         String scenario = "iframe[src^='3c.html']:not([src$=puzzle])";

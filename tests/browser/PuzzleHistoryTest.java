@@ -76,6 +76,19 @@ class PuzzleHistoryTest {
     }
 
     @Test
+    void backReturnsFromARepairAndThenToThePagesOwnPuzzle(Page page) {
+        page.navigate(visitor.address("index.html"));
+        Locator puzzle = page.locator(".puzzle-player");
+        page.locator("[data-level^='MissAnAdd/'] a").first().click();
+        puzzle.getByText("Other repairs").click();
+        puzzle.getByText("Back to the first attempt").click();
+        StaticHost.goBack(page);
+        puzzle.getByText("Repair:").waitFor();
+        StaticHost.goBack(page);
+        puzzle.getByText("Stage 3c · Lose a value").waitFor();
+    }
+
+    @Test
     void aCachedListOfLevelsGetsANewTick(Page page) {
         try (StaticHost host = StaticHost.of(Visitor.book())) {
             visitor.excuseRequestsTo(host.address(""));

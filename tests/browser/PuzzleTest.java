@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import testing.FullRun;
 import testing.Matrix;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -236,6 +237,8 @@ class PuzzleTest {
         assertTrue(page.textContent(".puzzle-note").contains("The shortest win has 4 moves"), "gives no hint");
         pressShowMe(page, 4);
         assertTrue(page.isVisible(".puzzle-verdict"), "shows no win");
+        pressShowMe(page, 1);
+        assertTrue(page.isVisible(".puzzle-verdict"), "wipes the win");
         assertTrue(!page.isVisible(".puzzle-solved"), "counts a shown win as solved");
         assertTrue(page.isVisible(".puzzle-unticked"), "does not say why the level has no tick");
     }
@@ -255,6 +258,17 @@ class PuzzleTest {
         }
         page.locator("button:text-is('Show me')").dblclick();
         assertTrue(page.getByText("Move 2:").isVisible(), "a button that stays ignores a second click");
+    }
+
+    @Test
+    @FullRun
+    void aFingerCanTellDeliverFromDrop() {
+        Page phone = visitor.pageOnATouchScreen();
+        phone.navigate(visitor.address("index.html"));
+        Locator row = phone.locator(".puzzle-row").first();
+        BoundingBox deliver = row.getByText("Deliver").boundingBox();
+        double gap = row.getByText("Drop").boundingBox().x - deliver.x - deliver.width;
+        assertTrue(deliver.height >= 44 && gap > 10, "is " + deliver.height + " px high, and " + gap + " px away");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package browser;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
@@ -9,6 +10,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
 
 /** Tests what every page of the book offers: links, the search box, listings and pictures. */
 @Tag(Visitor.TAG)
@@ -141,6 +145,19 @@ class ReadingTest {
         String place = page.url();
         page.locator(".imageblock a").first().click();
         assertTrue(page.url().equals(place), "a link that is too small to hit leads to " + page.url());
+    }
+
+    @ParameterizedTest
+    @FullRun
+    @CsvSource({"5c.html, 'published, after'", "7.html, Range", "figures.html, Ratio"})
+    void aChangeARangeAndARatioStandUnderTheirHeadingsOnAPhone(String file, String column, Page page) {
+        page.setViewportSize(PHONE_WIDTH, Visitor.HEIGHT);
+        page.navigate(visitor.address(file));
+        Locator heading =
+                page.locator("table.wide th:text-is('" + column + "')").first();
+        Locator cell = page.locator("td[data-column='" + column + "']").first();
+        assertTrue(heading.isVisible(), "has no heading");
+        assertEquals(heading.boundingBox().x, cell.boundingBox().x, 1);
     }
 
     private static boolean isInView(Page page, String id) {

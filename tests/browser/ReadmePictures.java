@@ -3,7 +3,7 @@
 //DEPS com.microsoft.playwright:playwright:1.64.0
 //DEPS org.slf4j:slf4j-nop:2.0.20
 //SOURCES Exhibition.java
-//SOURCES PlayPage.java
+//SOURCES PlayPage.java PlayServer.java
 //MAIN browser.ReadmePictures
 
 package browser;

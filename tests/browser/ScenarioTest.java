@@ -96,11 +96,11 @@ class ScenarioTest {
     @Test
     void aScenariosSwitchKeepsTheStepByKeyboard(Page page) {
         page.navigate(visitor.address("3c.html"));
-        page.getByLabel("Result of step 4").press("Enter");
+        player(page).getByLabel("Result of step 4").press("Enter");
         requireShown(page, "n2 returns only 7", List.of("7"));
-        page.locator(".scenario-player .scenario-switch :checked").press("ArrowRight");
+        player(page).locator(".scenario-switch :checked").press("ArrowRight");
         requireShown(page, "n2 returns 7 and 9", List.of("7", "9"));
-        page.locator(".scenario-player").getByLabel("Position in the run").press("Home");
+        player(page).getByLabel("Position in the run").press("Home");
         requireShown(page, "A client broadcasts 7", List.of());
         assertTrue(!caption(page).contains("All three nodes get it"), "states the outcome before it has happened");
     }
@@ -108,20 +108,21 @@ class ScenarioTest {
     @Test
     void theScenarioOf3dDrawsAGridAndAStar(Page page) {
         page.navigate(visitor.address("3d.html"));
-        assertTrue(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 4.0, 4.0, 5.7)), "shows no grid");
-        page.getByLabel("Result of step 1").click();
-        assertTrue(page.locator(".server .tinted").count() == 19, "does not colour the nodes that have the value");
-        page.getByLabel("Result of step 2").click();
+        assertTrue(distances(player(page), 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 4.0, 4.0, 5.7)), "shows no grid");
+        player(page).getByLabel("Result of step 1").click();
+        assertTrue(
+                player(page).locator(".server .tinted").count() == 19, "does not colour the nodes that have the value");
+        player(page).getByLabel("Result of step 2").click();
         assertTrue(page.textContent(".scenario-counter").endsWith(" 112"), "does not count the messages");
         page.locator(".scenario-switch input").last().check();
-        assertTrue(distances(page, 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 1.0, 1.0, 1.0)), "shows no star");
+        assertTrue(distances(player(page), 1, 5, 4, 20, 24).equals(List.of(1.0, 1.0, 1.0, 1.0, 1.0)), "shows no star");
     }
 
     /** Returns how far some nodes are from n0 in the picture, to a tenth of the first one's distance. */
-    static List<Double> distances(Page page, int... nodes) {
-        BoundingBox origin = page.locator(".server[data-node=n0] circle").boundingBox();
+    static List<Double> distances(Locator widget, int... nodes) {
+        BoundingBox origin = widget.locator(".server[data-node=n0] circle").boundingBox();
         double[] pixels = Arrays.stream(nodes)
-                .mapToObj(node -> page.locator(".server[data-node=n" + node + "] circle"))
+                .mapToObj(node -> widget.locator(".server[data-node=n" + node + "] circle"))
                 .map(Locator::boundingBox)
                 .mapToDouble(box -> Math.hypot(box.x - origin.x, box.y - origin.y))
                 .toArray();
@@ -133,14 +134,16 @@ class ScenarioTest {
     @Test
     void aScenarioShowsTheTermsAndValuesThatItIsAbout(Page page) {
         page.navigate(visitor.address("8b.html"));
-        page.getByLabel("Result of step 3").last().click();
-        Locator figure8 = page.locator(".cluster-map").last();
+        player(page).getByLabel("Result of step 3").last().click();
+        Locator figure8 = player(page).locator(".cluster-map").last();
         List<String> terms = figure8.locator(".server:has-text('leader') .term").allTextContents();
         assertTrue(terms.equals(List.of("term 4", "term 3")), "the two leaders of figure 8 show " + terms);
 
         page.navigate(visitor.address("9b.html"));
-        page.getByLabel("Result of step 5").click();
-        assertTrue(page.textContent(".node-rows").contains("\"aa\""), "9b does not show the value of key 0");
+        player(page).getByLabel("Result of step 5").click();
+        assertTrue(
+                player(page).locator(".node-rows").first().textContent().contains("\"aa\""),
+                "9b does not show the value of key 0");
     }
 
     @Test
@@ -148,10 +151,10 @@ class ScenarioTest {
         page.navigate(visitor.address(WATERMARK_PAGE));
         page.locator(".scenario-switch input").last().check();
         var watermarks = new TreeSet<Integer>();
-        Locator position = page.locator(".scenario-player").getByLabel("Position in the run");
+        Locator position = player(page).getByLabel("Position in the run");
         while (!position.inputValue().equals(position.getAttribute("max"))) {
-            page.getByLabel("Next event").dispatchEvent("click");
-            for (String row : page.locator(".scenario-player .node-row").allInnerTexts()) {
+            player(page).getByLabel("Next event").dispatchEvent("click");
+            for (String row : player(page).locator(".node-row").allInnerTexts()) {
                 Matcher shown = WATERMARK_ROW.matcher(row);
                 assertTrue(shown.find(), "shows " + row);
                 int watermark = Integer.parseInt(shown.group(1));
@@ -166,7 +169,7 @@ class ScenarioTest {
     @Test
     void aScenariosStepEndsInTheStateOfItsCaption(Page page) {
         page.navigate(visitor.address("8e.html"));
-        Locator player = page.locator(".scenario-player").first();
+        Locator player = player(page).first();
         player.getByLabel("Result of step 2").click();
         assertTrue(player.locator(".current").innerText().contains("The three switch"), "has another caption");
         int lists =
@@ -178,8 +181,8 @@ class ScenarioTest {
     void theScenarioOf4AsksWhatThisReadWillReturn(Page page) {
         page.navigate(visitor.address("4.html"));
         page.locator(".scenario-switch input").last().check();
-        page.getByLabel("Result of step 3").click();
-        page.getByText("Play step 4").click();
+        player(page).getByLabel("Result of step 3").click();
+        player(page).getByText("Play step 4").click();
         assertTrue(caption(page).contains("Will this read include both adds?"), "asks: " + caption(page));
     }
 
@@ -188,20 +191,20 @@ class ScenarioTest {
     void aScenarioPlaysOneStepAndStops(ReducedMotion motion, Page page) {
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(motion));
         page.navigate(visitor.address("3c.html"));
-        page.locator(".scenario-player .player select").selectOption("16");
-        page.getByText("Play step 1").click();
-        page.locator(".scenario-player .player .toggle:text-is('Play')").waitFor();
+        player(page).locator(".player select").selectOption("16");
+        player(page).getByText("Play step 1").click();
+        player(page).locator(".player .toggle:text-is('Play')").waitFor();
         requireShown(page, "A client broadcasts 7", List.of("7"));
-        page.getByText("Play step 2").click();
-        page.locator(".scenario-player .player .toggle:text-is('Play')").waitFor();
+        player(page).getByText("Play step 2").click();
+        player(page).locator(".player .toggle:text-is('Play')").waitFor();
         requireShown(page, "A partition cuts n2 off", List.of("7"));
-        assertTrue(page.locator(".severed").count() > 0, "shows no partition at the end of step 2");
+        assertTrue(player(page).locator(".severed").count() > 0, "shows no partition at the end of step 2");
     }
 
     @Test
     void aScenarioAsksBeforeItsDecisiveStepAndPrintsThatStep(Page page) {
         page.navigate(visitor.address(WATERMARK_PAGE));
-        Locator player = page.locator(".scenario-player");
+        Locator player = player(page);
         player.locator("select").selectOption("64");
         for (int design = 0; design < 2; design++) {
             player.locator(".scenario-switch input").nth(design).check();
@@ -234,8 +237,13 @@ class ScenarioTest {
     private static void requireShown(Page page, String words, List<String> valuesOfN2) {
         assertTrue(caption(page).contains(words), "has the caption: " + caption(page));
         List<String> shown =
-                page.locator(".scenario-player .node-row[data-node=n2] .cell").allTextContents();
+                player(page).locator(".node-row[data-node=n2] .cell").allTextContents();
         assertTrue(shown.equals(valuesOfN2), "shows " + shown + " at n2 instead of " + valuesOfN2);
+    }
+
+    /** A puzzle has the same picture and controls as a scenario, and loads at any moment. */
+    private static Locator player(Page page) {
+        return page.locator(".scenario-player");
     }
 
     private static String caption(Page page) {

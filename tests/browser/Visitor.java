@@ -87,6 +87,11 @@ final class Visitor implements BeforeEachCallback, AfterEachCallback, ParameterR
         return newPage(new Browser.NewContextOptions().setJavaScriptEnabled(false));
     }
 
+    Page pageOnATouchScreen() {
+        return newPage(
+                new Browser.NewContextOptions().setViewportSize(width, HEIGHT).setHasTouch(true));
+    }
+
     private Page newPage(Browser.NewContextOptions options) {
         BrowserContext context = browser.newContext(options);
         contexts.add(context);
