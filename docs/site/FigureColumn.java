@@ -2,6 +2,7 @@ package site;
 
 import bench.run.Limits;
 import bench.run.Stage;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,8 @@ record FigureColumn(
         BiFunction<Score, Score, Bar> change) {
     static final FigureColumn VERDICT = ranked(
             "verdict", "verdict", score -> Bar.ofWords(score.verdictCell()), Comparator.comparing(Score::verdictRank));
+
+    static final String NO_VERDICT = "no-verdict";
 
     private static final List<String> DURABILITIES = List.of("no", "one crash", "all crash");
 
@@ -131,7 +134,8 @@ record FigureColumn(
     /** @throws BrokenBook if the attribute names an unknown column */
     static Optional<List<FigureColumn>> listedIn(String attribute, StageScores scores, String chapter) {
         Map<String, FigureColumn> all = all(scores);
-        List<String> keys = StageScores.wordsOf(attribute, chapter);
+        var keys = new ArrayList<>(StageScores.wordsOf(attribute, chapter));
+        keys.remove(NO_VERDICT);
         if (!all.keySet().containsAll(keys)) {
             throw new BrokenBook(List.of("challenges/" + scores.stage() + ".adoc: :" + attribute + ": is " + keys
                     + ". Choose the table's columns from " + String.join(", ", all.keySet()) + "."));

@@ -19,13 +19,13 @@ import score.ChapterHeader;
  * programs that {@code :compare:} lists, whose name is {@code compare}. Each has a {@link Finding}.
  * {@code :columns:} names the {@linkplain FigureColumn columns}. In either, a stage with the same run, such
  * as {@code 5b}, stands for its solution, which {@code :name-5b:} can name.
- * If all designs of the comparison are correct, {@code :instead-of-verdict:} can name a more telling first column.
+ * The verdict comes first. The word {@code no-verdict} in {@code :columns-TABLE:} leaves it out, while all designs are correct.
  *
  * <p>An attribute such as {@code :wrong-in-turn: half a transaction} says what is wrong with that design, where its score
  * has no anomaly, or another one than the chapter teaches. {@code score} reads it, so measure the stage after a change.
  * The same goes for {@code :seeds: 20}, which asks for more seeds where a table says "no clear change".
  *
- * @param columns the verdict first, or what replaces it
+ * @param columns the verdict first, unless it is left out
  */
 record FigureTable(
         Path root,
@@ -61,11 +61,9 @@ record FigureTable(
     private static FigureTable of(Path root, StageScores measured, String chapter, String name, List<Row> rows) {
         List<FigureColumn> listed = FigureColumn.listedIn("columns-" + name, measured, chapter)
                 .orElseGet(() -> FigureColumn.of(measured, chapter));
-        List<FigureColumn> first = List.of(FigureColumn.VERDICT);
-        if (name.equals(COMPARISON) && rows.stream().allMatch(row -> row.score.isCorrect())) {
-            first = FigureColumn.listedIn("instead-of-verdict", measured, chapter)
-                    .orElse(first);
-        }
+        boolean omitsVerdict = StageScores.wordsOf("columns-" + name, chapter).contains(FigureColumn.NO_VERDICT)
+                && rows.stream().allMatch(row -> row.score.isCorrect());
+        List<FigureColumn> first = omitsVerdict ? List.of() : List.of(FigureColumn.VERDICT);
         List<FigureColumn> columns =
                 Stream.concat(first.stream(), listed.stream()).toList();
         return new FigureTable(root, measured, new ChapterHeader(chapter), name, columns, rows);

@@ -22,14 +22,14 @@ public final class Growth implements RunPicture {
     public Growth(JsonNode document) {
         this.sweeps = document.get("sweeps").valueStream().toList();
         if (sweeps.stream().map(sweep -> sweep.get("dimension")).distinct().count() != 1) {
-            throw new BrokenBook(List.of("a :growth: plot shows one dimension: give --sweep a single range"));
+            throw new BrokenBook(List.of("a :plot-growth: shows one dimension: give --sweep a single range"));
         }
     }
 
     private RunOption option() {
         return RunOption.named(sweeps.getFirst().get("dimension").stringValue())
                 .orElseThrow(
-                        () -> new BrokenBook(List.of("a :growth: plot shows an option of the run, not a constant")));
+                        () -> new BrokenBook(List.of("a :plot-growth: shows an option of the run, not a constant")));
     }
 
     private String dimension() {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * :step-tree4: Send along a tree          the change, for each row but the first
  * :baseline-line: tree4                   the baseline, unless that is the row before
  * :trade-answer: servers for p50 max      the columns in which a step gains, and those in which it pays
- * :traps-main: line                       the steps that are mistakes, if any
+ * :trade-line: busiest for max (trap)     the same, for a step that the chapter shows as a mistake
  * :columns-main: servers p50              the columns; by default those of :columns:
  * </pre>
  *
@@ -55,10 +55,6 @@ public record Ladder(String name, List<String> designs, List<Step> steps) {
         if (designs.size() < 2) {
             throw problem(stage, "list at least two designs in :ladder-" + name + ":");
         }
-        List<String> traps = StageScores.wordsOf("traps-" + name, chapter);
-        if (!designs.subList(1, designs.size()).containsAll(traps)) {
-            throw problem(stage, ":traps-" + name + ": must list rows of :ladder-" + name + ": after the first");
-        }
         var steps = new ArrayList<Step>();
         for (int row = 1; row < designs.size(); row++) {
             String design = designs.get(row);
@@ -73,11 +69,12 @@ public record Ladder(String name, List<String> designs, List<Step> steps) {
             if (change.isEmpty()) {
                 throw problem(stage, "say in :step-" + design + ": what that design changes in " + baseline);
             }
-            List<String> trade = StageScores.wordsOf("trade-" + design, chapter);
+            var trade = new ArrayList<>(StageScores.wordsOf("trade-" + design, chapter));
+            boolean isTrap = trade.remove("(trap)");
             List<String> gains =
                     trade.stream().takeWhile(word -> !word.equals("for")).toList();
             List<String> costs = trade.stream().skip(gains.size() + 1L).toList();
-            steps.add(new Step(design, baseline, change, gains, costs, traps.contains(design)));
+            steps.add(new Step(design, baseline, change, gains, costs, isTrap));
         }
         return new Ladder(name, designs, steps);
     }

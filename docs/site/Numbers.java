@@ -1,6 +1,7 @@
 package site;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -27,8 +29,7 @@ import score.Published;
  *   <li>{@code {cached-log-backlog}}: a design's figure in one of the stage's {@link Experiments}.
  *   <li>{@code {answer-batch-interval}}: the constant {@code BATCH_INTERVAL} in that file. Durations are in ms.
  *   <li>{@code {bound}}: the lower bound on server messages per operation.
- *   <li>{@code {published-servers}}: the server messages per operation of the first {@link Published} solution.
- *   <li>{@code {flat-tree-published-p50}}: a published figure of a design that is a {@link Reproduction}.
+ *   <li>{@code {published-servers}}, {@code {published-p50}}: a figure of the first {@link Published} solution.
  *   <li>{@code {3d-answer-servers}}: any of these for another stage. This form works on every page.
  * </ul>
  */
@@ -113,16 +114,11 @@ public final class Numbers {
                 numbers.put(prefix + kebabCase(constant.group(1)), String.valueOf(factor * value));
             });
         }
-        Published.of(stage).stream()
-                .findFirst()
-                .map(Published::serverMsgsPerOp)
-                .ifPresent(messages -> numbers.put("published-servers", String.valueOf(messages)));
-        Path chapterFile = root.resolve("challenges").resolve(stage + ".adoc");
-        String chapter = Files.exists(chapterFile) ? Files.readString(chapterFile) : "";
+        Optional<Published> published = Published.of(stage).stream().findFirst();
+        published.map(Published::serverMsgsPerOp).ifPresent(value -> numbers.put("published-servers", asGiven(value)));
+        published.map(Published::medianMs).ifPresent(value -> numbers.put("published-p50", asGiven(value)));
         StageScores.read(root, stage).ifPresent(measured -> {
             for (Score score : measured.scores()) {
-                Reproduction.publishedFigures(score.name(), stage, chapter)
-                        .forEach((figure, value) -> numbers.put(score.name() + "-published-" + figure.word(), value));
                 numbers.put(score.name() + "-lines", String.valueOf(score.codeLines()));
                 for (Figure figure : score.figures().keySet()) {
                     numbers.put(score.name() + "-" + figure.word(), score.formatted(figure));
@@ -139,6 +135,11 @@ public final class Numbers {
             }
         });
         return numbers;
+    }
+
+    /** Adds no digits to those that the author gave. */
+    private static String asGiven(double figure) {
+        return BigDecimal.valueOf(figure).stripTrailingZeros().toPlainString();
     }
 
     /** Returns the stage's solution and its variants, relative to the repository. */

@@ -34,22 +34,22 @@ public record Recipe(String page, String name, Kind kind, String command) {
         TABLE("measure"),
         /** Further columns for the chapter's tables. The command writes them to the file of its {@link Experiments}. */
         EXPERIMENTS("experiments"),
-        /** A plot and a table of the command's runs; see {@link RunPictures}. */
-        PLOT("growth", "load", "losses", "offsets", "over-time", "reads", "waits"),
+        /** A plot and a table of the command's runs, for {@code :plot-KIND:}; see {@link RunPictures}. */
+        PLOT("plot-"),
         /** The explanation, the diagram and the report of a failing run, in {@code docs/measured/failures}. */
         FAILURE("replay"),
         /** A transcript of the command, for {@code :output-NAME:}. */
         OUTPUT("output-");
 
-        private final List<String> prefixes;
+        private final String prefix;
 
-        Kind(String... prefixes) {
-            this.prefixes = List.of(prefixes);
+        Kind(String prefix) {
+            this.prefix = prefix;
         }
 
         private static Optional<Kind> of(String name) {
             return Stream.of(values())
-                    .filter(kind -> kind.prefixes.stream().anyMatch(name::startsWith))
+                    .filter(kind -> name.startsWith(kind.prefix))
                     .findFirst();
         }
     }
@@ -80,7 +80,7 @@ public record Recipe(String page, String name, Kind kind, String command) {
     /** Returns the file with this extension that the result is written to, relative to the repository. */
     public Path file(String extension) {
         return switch (kind) {
-            case PLOT -> Measurement.STAGES.resolve(page + "-" + name + extension);
+            case PLOT -> Measurement.STAGES.resolve(name.replaceFirst("plot", page) + extension);
             case EXPERIMENTS -> Path.of(Experiments.file(page));
             case FAILURE ->
                 Measurement.FAILURES.resolve(arguments().getFirst().replaceAll(".*/|\\.java$", "") + extension);

@@ -17,16 +17,20 @@ public final class RunPictures {
     /** Runs the recipe's command. */
     public RunPicture picture(Recipe recipe) throws IOException {
         var words = recipe.arguments();
-        if (recipe.name().startsWith("growth")) {
+        if (recipe.name().startsWith("plot-growth")) {
             return new Growth(checks.output("score", words, "--json").json());
         }
         return switch (recipe.name()) {
-            case "load" -> UnderLoad.of(checks.output("score", words, "--json").json());
-            case "waits" -> waits(words);
-            case "reads" -> new Reads(history(words));
-            case "offsets" -> new Offsets(history(words), seconds(words));
-            case "losses" -> Losses.measured(checks, words);
-            default -> overTime(recipe);
+            case "plot-load" ->
+                UnderLoad.of(checks.output("score", words, "--json").json());
+            case "plot-waits" -> waits(words);
+            case "plot-reads" -> new Reads(history(words));
+            case "plot-offsets" -> new Offsets(history(words), seconds(words));
+            case "plot-losses" -> Losses.measured(checks, words);
+            case "plot-over-time" -> overTime(recipe);
+            default ->
+                throw new BrokenBook(List.of("page " + recipe.page() + ": there is no :" + recipe.name()
+                        + ":. Choose a kind of plot from the attributes in docs/carrying-on.adoc."));
         };
     }
 

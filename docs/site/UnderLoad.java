@@ -19,7 +19,7 @@ record UnderLoad(List<Sweeps.OfAnswer> sweeps) implements RunPicture {
                 .treeToValue(document, Sweeps.class)
                 .ofRate();
         if (sweeps.isEmpty()) {
-            throw new BrokenBook(List.of("a :load: plot shows a sweep of the rate: add --sweep rate=MIN..MAX"));
+            throw new BrokenBook(List.of("a :plot-load: shows a sweep of the rate: add --sweep rate=MIN..MAX"));
         }
         return new UnderLoad(sweeps);
     }

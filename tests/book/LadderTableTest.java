@@ -63,7 +63,7 @@ class LadderTableTest {
 
     @Test
     void aTrapIsNoKeyChangeEvenIfTheFindingIsAboutIt() throws IOException {
-        String table = table(LADDER.replace("answer servers -91..-89; ", "") + ":traps-main: other\n");
+        String table = table(LADDER.replace("answer servers -91..-89; ", "") + ":trade-other: (trap)\n");
 
         assertContains(table, "Shuffle. *The trap* (", "Batch. *This chapter's solution* (");
     }
@@ -94,7 +94,7 @@ class LadderTableTest {
     void aComparisonOfCorrectDesignsCanReplaceItsVerdicts() throws IOException {
         String comparison = LADDER + """
             :compare: two-words
-            :instead-of-verdict: lines
+            :columns-compare: no-verdict lines servers
             :finding-compare: It sends more.
             :facts-compare: two-words servers worse
 
@@ -110,7 +110,7 @@ class LadderTableTest {
     @CsvSource({
         ":step-other: Shuffle, '', say in :step-other: what that design changes in two-words",
         ":baseline-other: two-words, :baseline-other: other, must be an earlier row",
-        ":trade-answer: servers, :traps-main: two-words, must list rows of :ladder-main: after the first",
+        ":trade-answer: servers, :trade-answer: servers trap, the table has no such row or column",
         ":ladder-main:, :ladder-mian:, list at least two designs in :ladder-main:",
         ":finding-main:, :finding-mian:, say what the table shows in :finding-main:",
         "-91..-89, about a tenth, list its facts in :facts-main:",

@@ -66,8 +66,8 @@ class NumbersTest {
 
     @Test
     void aPublishedFigureIsQuotedAsItsAuthorGaveIt() throws IOException {
-        Path root = bookWith("{5b-published-servers} {published-servers}");
-        assertEquals(Map.of("5b-published-servers", "12.2"), Numbers.of(root, CHAPTER));
+        Path root = bookWith("{5b-published-servers} {3d-published-p50} {published-servers}");
+        assertEquals(Map.of("5b-published-servers", "12.2", "3d-published-p50", "181"), Numbers.of(root, CHAPTER));
     }
 
     @Test
