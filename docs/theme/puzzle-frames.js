@@ -128,9 +128,8 @@ function followPuzzleAddress() {
 function restorePositions(positions) {
   puzzleFrames.forEach((frame, index) => {
     const start = { name: frame.ownPuzzle, design: 0, checksum: undefined, choices: [] };
-    const saved = positions[index] ?? start;
-    const shown = frame.address ?? start;
-    if (saved.name !== shown.name || saved.design !== shown.design) {
+    const saved = positions[index] ?? (frame.address && start);
+    if (saved && (saved.name !== frame.address?.name || saved.design !== frame.address.design)) {
       frame.restore(saved);
     }
   });
