@@ -32,7 +32,7 @@ final class OvertakeACopy extends Puzzle {
                 .explain("`retry` holds up only its own request. Another producer's copy can still overtake, and `page`"
                         + " still reads beyond the hole.");
         solution("Claim a slot of lin-kv that holds the message", "challenges/5b.java")
-                .code("long append(", "private boolean tryClaim(", "List<Entry> page(")
+                .code("long append(", "private boolean tryClaim(")
                 .change("long append(", "private boolean tryClaim(")
                 .explain("A counter hands out an offset first, and leaves a hole until the message follows. A claim"
                         + " takes the offset and stores the message in one step, so there is no copy to overtake.");
