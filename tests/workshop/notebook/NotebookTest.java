@@ -143,6 +143,7 @@ class NotebookTest {
     }
 
     @Test
+    @FullRun
     void aNoteOnSweepsIsPrintedOnce() throws IOException {
         Path other = write("other/Stage1.java", ECHO);
 
@@ -159,6 +160,7 @@ class NotebookTest {
     }
 
     @Test
+    @FullRun
     void aFurtherExerciseIsAVersionOfItsStage() throws IOException {
         String code = "final class Stage5cPrefix extends node.Node {}\n";
         write("versions/5c-prefix/first/Stage5cPrefix.java", code);
