@@ -1,5 +1,6 @@
 //SOURCES ../../shared/bench/process/Children.java
 //SOURCES ../../shared/bench/process/Launcher.java
+//SOURCES ../../shared/bench/process/Platform.java
 
 package browser;
 
