@@ -29,7 +29,7 @@ public final class Location {
     /** Tries the launcher's property, then the marker, then the working directory and the folders above it. */
     public static Optional<Path> find() {
         return Optional.ofNullable(System.getProperty("bench.root"))
-                .map(Path::of)
+                .map(root -> Path.of(root).normalize())
                 .or(Location::aboveMarker)
                 .or(Location::aboveWorkingDirectory);
     }
