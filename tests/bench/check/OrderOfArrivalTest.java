@@ -114,10 +114,16 @@ class OrderOfArrivalTest {
 
     @Test
     void aCommitThatOverwritesAnotherInItsBatchFails() throws IOException, SourceProblem {
-        CheckResult result = runsWith("--commit-interval", log("TreeMap", "batch.put(key, offset)"));
+        Path file = log("TreeMap", "batch.put(key, offset)");
+        CheckResult result = runsWith("--commit-interval", file);
 
         assertEquals(Verdict.FAIL, result.verdict());
         assertContains(result.anomalies().toString(), "committed-offset-unseen");
+
+        Run failed = result.firstFailure().orElseThrow();
+        Check replay = Check.line(failed.options().replayCommand("check", failed.seed()), file);
+
+        assertContains(replay.out().replaceAll("\\s+", " "), "n0 changed `batch[", "does not keep the highest offset");
     }
 
     @Test

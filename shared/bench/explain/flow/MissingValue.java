@@ -191,7 +191,12 @@ record MissingValue(
                 Set.of("write", "cas", "txn").contains(value.request().type());
         // A transaction that only reads may still touch an outbox, by adding an empty batch to it.
         boolean isSource = read.reads(gain.cell()) && !(isRegister && isChangedByReader(gain.cell()));
-        if (!gain.cell().isInStore() && !isSource) {
+        boolean isLowerCommit = value.request().type().equals("commit_offsets")
+                && removal.after().isNumber()
+                && removal.after().asLong(Long.MAX_VALUE) < value.number();
+        // A batch may lose a commit once the node has passed it on, but not before.
+        boolean isOnlyCopy = isLowerCommit && isGoneFromNode && trail.carriers().isEmpty();
+        if (!gain.cell().isInStore() && !isSource && !isOnlyCopy) {
             passedThrough(gain);
             return;
         }
@@ -201,8 +206,6 @@ record MissingValue(
         facts.say(memory.describe(removal)).show(removal.event());
         if (isGoneFromNode && !isRegister) {
             removals.forEach(each -> facts.show(each.event()));
-            boolean isLowerCommit = value.request().type().equals("commit_offsets")
-                    && removal.after().asLong(Long.MAX_VALUE) < value.number();
             facts.because(Cause.OVERWRITTEN).adviseIf(isLowerCommit, Advice.KEEP_HIGHEST_COMMIT);
         }
         facts.show(value.request().sent());
