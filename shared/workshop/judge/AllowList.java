@@ -90,13 +90,20 @@ final class AllowList {
             new Rule(
                     "tools.jackson.databind(.json|.cfg)?",
                     "Object(Mapper|Reader|Writer)|JsonMapper|JsonMapper.Builder|MapperBuilder",
-                    "<init>|build(er)?|shared|configure|disable|enable|propertyNamingStrategy|convertValue"
-                            + "|create(Array|Object)Node|getNodeFactory|reader(For)?|readTree|readValue|treeToValue"
-                            + "|valueToTree|writer(For|WithDefaultPrettyPrinter)?|writeValue(AsBytes|AsString)?"),
+                    "<init>|(re)?build|builder|shared|configure|disable|enable|propertyNamingStrategy|convertValue"
+                            + "|changeDefaultPropertyInclusion|create(Array|Object)Node|(missing|null)Node"
+                            + "|get(Node|Type)Factory|reader(For((Array|List|Map)Of)?)?|readTree|readValue|treeToValue"
+                            + "|valueToTree|writer(For|WithDefaultPrettyPrinter)?|writeValue(AsBytes|AsString)?"
+                            + "|forType|with(out|DefaultPrettyPrinter)?"),
+            new Rule("tools.jackson.databind.type", "TypeFactory", "construct(Array|Collection|Map|Parametric)Type"),
+            new Rule("tools.jackson.databind(.type)?", "(Java|Array|Collection|Map)Type", NONE),
+            new Rule("tools.jackson.databind.annotation", "Json(Deserialize|Naming|Serialize)", NONE),
+            new Rule("com.fasterxml.jackson.annotation", "JsonInclude\\.(Include|Value)", ALL),
             new Rule(
                     "com.fasterxml.jackson.annotation",
-                    "Json(Alias|AnyGetter|AnySetter|Creator|Format|Getter|Ignore|IgnoreProperties|Include|Key|Property"
-                        + "|PropertyOrder|Setter|SubTypes|TypeInfo|TypeName|Unwrapped|Value)(\\..*)?|Nulls|OptBoolean",
+                    "Json(Alias|AnyGetter|AnySetter|Creator|EnumDefaultValue|Format|Getter|Ignore|IgnoreProperties"
+                            + "|Include|IncludeProperties|Key|Property|PropertyOrder|RawValue|Setter|SubTypes|TypeInfo"
+                            + "|TypeName|Unwrapped|Value)(\\..*)?|Nulls|OptBoolean",
                     NONE),
             // The compiler names these for lambdas, records, switches and string concatenation.
             new Rule(

@@ -80,6 +80,32 @@ class ClassFileAuditTest {
     }
 
     @Test
+    void everydayJacksonIsAllowed() throws SourceProblem {
+        String node = """
+            import com.fasterxml.jackson.annotation.*;
+            import java.util.*;
+            import tools.jackson.databind.*;
+            import tools.jackson.databind.annotation.*;
+
+            class Stage5a {
+                @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+                record Page(@JsonDeserialize(as = TreeSet.class) Set<Long> offsets, @JsonRawValue String lastValue) {}
+
+                void convert(JsonNode json) {
+                    ObjectMapper mapper = node.Json.MAPPER.rebuild()
+                            .changeDefaultPropertyInclusion(all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
+                            .build();
+                    mapper.convertValue(json, mapper.getTypeFactory().constructCollectionType(List.class, Page.class));
+                    mapper.readerForListOf(Page.class).without(DeserializationFeature.UNWRAP_ROOT_VALUE).readValue(json);
+                    mapper.writer().withDefaultPrettyPrinter().writeValueAsString(mapper.nullNode());
+                }
+            }
+            """;
+
+        assertEquals(List.of(), audit(node));
+    }
+
+    @Test
     void namesEachForbiddenCallWithItsLine() throws SourceProblem {
         String node = """
             class Stage1 extends node.Node {
@@ -137,6 +163,9 @@ class ClassFileAuditTest {
                 "class A { Object type = bench.source.Guard.class; } | uses bench.source.Guard",
                 "record A(java.util.List<bench.source.Guard> guards) {} | uses bench.source.Guard",
                 "@com.fasterxml.jackson.annotation.JsonAutoDetect class A {} | JsonAutoDetect",
+                "class A { Object a = node.Json.MAPPER.getTypeFactory().constructFromCanonical(null); } |"
+                        + " FromCanonical",
+                "class A { Object a = node.Json.MAPPER.reader().withValueToUpdate(this); } | withValueToUpdate",
                 "package bench.source; class Guard {} | replaces the judge's class bench.source.Guard"
             })
     void findsWhatNoCallNames(String source, String use) throws SourceProblem {
