@@ -189,6 +189,7 @@ public final class ExerciseCheck {
     private CheckResult run(Plan plan, Monitor monitor) {
         CheckResult checked = Checks.run(plan, monitor);
         mayHaveDamagedJvm |= checked.outcomes()
+                .filter(outcome -> outcome.verdict() == Verdict.FAIL) // Load can turn a node's failure into a note.
                 .filter(Outcome::hasNodeFailure)
                 .map(Outcome::gravest)
                 .anyMatch(failure -> !failure.breaksInvariant() && !failure.has(Symptom.FullDisk.class));

@@ -11,9 +11,15 @@ import bench.check.CheckResult;
 import bench.check.Checks;
 import bench.check.Monitor;
 import bench.check.Plan;
+import bench.check.Runner;
 import bench.check.Subject;
 import bench.check.Target;
+import bench.checker.Anomaly;
+import bench.checker.Findings;
+import bench.history.History;
 import bench.plan.Phase;
+import bench.run.Opinion;
+import bench.run.Outcome;
 import bench.source.NodeSource;
 import bench.source.SourceProblem;
 import cli.Check;
@@ -231,5 +237,17 @@ class ExerciseCheckTest {
         String replay = result.replay(result.decisiveRun().orElseThrow());
 
         assertTrue(replay.endsWith("check 8a --node-count 5 --seed 1"), replay);
+    }
+
+    @Test
+    void aNodeFailureThatLoadExcusesIsInconclusive() {
+        List<Anomaly> late = List.of(Anomaly.warns(Outcome.NODE_FAILURE, 1, "n0 did not reply to init"));
+        var opinion = new Opinion(Findings.of(late, "busy"), late, "busy");
+        var stats = new Outcome.Stats(0, 0, 0, 0, 0, 0);
+        Runner busy =
+                (_, seed, _) -> Optional.of(new Outcome(seed, new History<>(List.of()), opinion, stats, List.of()));
+        Plan plan = Plan.of(CheckRequest.of(new Subject(Target.named("1"), busy), List.of()));
+
+        assertInstanceOf(Judgement.Inconclusive.class, new ExerciseCheck(_ -> {}).run(plan));
     }
 }
