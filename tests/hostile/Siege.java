@@ -126,7 +126,7 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
             delivered++;
             node.go(() -> {
                 try {
-                    node.receive(fromSomebody(message));
+                    node.receive(fromSomebody(message, node.id()));
                 } catch (Loop.Stopped e) {
                     throw e;
                 } catch (Throwable e) {
@@ -136,8 +136,8 @@ record Siege(Outcome outcome, List<Node> nodes, List<Message> messages, int deli
         }
 
         /** In the simulation an answer to nobody ends the run, unless nobody is a client that has gone: the one of n0's init. */
-        private static Message fromSomebody(Message message) {
-            return message.msgId() == null ? message : new Message("c0", message.dest(), message.body());
+        private static Message fromSomebody(Message message, String dest) {
+            return message.msgId() == null ? message : new Message("c0", dest, message.body());
         }
     }
 

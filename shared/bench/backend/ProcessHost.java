@@ -26,6 +26,7 @@ import node.RealTimeLoop;
 import sim.engine.Endpoint;
 import sim.engine.Engine;
 import sim.engine.Envelope;
+import sim.engine.OwnName;
 import sim.engine.Warning;
 import sim.runtime.NodeEnded;
 import text.Utf8;
@@ -220,6 +221,10 @@ final class ProcessHost implements Endpoint {
         }
         hasSpoken = true;
         owes = false;
+        if (!envelope.src().equals(id) && OwnName.holdsForProcesses()) {
+            end(OwnName.brokenBy(envelope.message()));
+            return;
+        }
         if (engine.muting().isMuted(id) && !envelope.src().equals(id)) {
             return; // the network drops only the messages that carry this node's id
         }

@@ -14,6 +14,7 @@ import node.Storage;
 import node.TimerPurpose;
 import sim.event.NodeTimer;
 import sim.fault.Aim;
+import sim.runtime.NodeEnded;
 import sim.runtime.NodeEnvironment;
 import sim.runtime.NodeOutput;
 
@@ -106,6 +107,9 @@ final class NodeHost extends Host {
 
     @Override
     void sending(Message message) {
+        if (!message.src().equals(id)) {
+            throw new NodeEnded(OwnName.brokenBy(message));
+        }
         engine.retryLoops().check(message);
         if (isRequest(message) && engine.nodeIds().contains(message.dest())) {
             engine.limits().checkForwarding(waitingHandlers, message);

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import sim.engine.OwnName;
 
 /** A running {@link JudgeWorker}, as its parent sees it. */
 final class WorkerProcess {
@@ -85,7 +86,8 @@ final class WorkerProcess {
         // In another working directory, the worker might not find the course by itself.
         String root = "-Dbench.root=" + Repository.root().toAbsolutePath();
         return JvmCommand.likeThisOne(
-                main, List.of("-Xmx" + maxHeapMegabytes + "m", NodeHeap.option(maxHeapMegabytes), root));
+                main,
+                List.of("-Xmx" + maxHeapMegabytes + "m", NodeHeap.option(maxHeapMegabytes), OwnName.OPTION, root));
     }
 
     private void readReplies(Listener listener) {

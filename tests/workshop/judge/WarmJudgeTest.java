@@ -275,6 +275,35 @@ class WarmJudgeTest {
     }
 
     @Test
+    void aSimulatedNodeMayNotSendInAnotherName() throws InterruptedException {
+        assertFailsForItsName(EchoNodes.CORRECT);
+    }
+
+    @Test
+    @FullRun
+    void norMayANodeThatRunsAsProcesses() throws InterruptedException {
+        assertFailsForItsName(EchoNodes.THREADED);
+    }
+
+    /** In a client's name, a message would cross every partition. */
+    private void assertFailsForItsName(String node) throws InterruptedException {
+        String disguised = node.replace("on(Echo.class, request -> {", """
+            record Gossip() implements node.Notice {}
+            on(Gossip.class, _ -> {});
+            on(Echo.class, (request, client) -> {
+                String self = id();
+                initialise(client, nodes());
+                send(self, new Gossip());
+                initialise(self, nodes());
+            """);
+
+        Judgement judgement = judgeToTheEnd(disguised);
+
+        assertInstanceOf(Judgement.Failed.class, judgement, judgement::summary);
+        assertTrue(judgement.summary().contains("but may use only its own id"), judgement::summary);
+    }
+
+    @Test
     void nodeThatFillsTheMemoryFails() throws InterruptedException {
         String leak = "var all = new java.util.ArrayList<long[]>(); while (all.add(new long[1 << 30])) {}";
 
