@@ -6,7 +6,7 @@ import java.util.List;
 import node.Request;
 import tools.jackson.databind.JsonNode;
 
-/** The starter of stage 5c, with polls that stop at a watermark. Each subclass guesses where that should be. */
+/** The starter of 5c-prefix, with polls that stop at a watermark. Each subclass guesses where that should be. */
 abstract class WatermarkNode extends LocalLogNode {
     record Append(String key, long offset, JsonNode msg) {}
 
