@@ -251,10 +251,15 @@ class ReportTest {
     }
 
     @Test
-    void aCycleOfTransactionsIsAGraph(Page page) {
-        open(page, "report-6c-write-by-write.html");
+    void anExplanationSetsItsCodeAsCode(Page page) {
+        open(page, "report-2-node-counter.html");
         assertTrue(page.locator("#why code").count() > 0, "the explanation shows no code");
         assertTrue(!page.locator("#why").textContent().contains("`"), "the explanation shows backticks");
+    }
+
+    @Test
+    void aCycleOfTransactionsIsAGraph(Page page) {
+        open(page, "report-6c-write-by-write.html");
         assertTrue(page.locator(".anomaly[open] .cycle circle").count() == 2, "there is no cycle of two transactions");
         List<String> edges = page.locator(".anomaly[open] .dependency").allTextContents();
         assertTrue(edges.contains("wr") || edges.contains("ww"), "the edges are " + edges);
