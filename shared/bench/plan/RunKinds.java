@@ -41,6 +41,11 @@ public final class RunKinds {
             "--faults contention --commit-interval 50 --concurrency 6n --rate 200 --time-limit 2 --max-writes-per-key"
                     + " 8";
 
+    /** The same for a log that shows its messages in steps: the consumers poll over several steps, and commit once. */
+    private static final String ONE_LATE_COMMIT =
+            "--faults contention --commit-interval 500 --concurrency 16n --rate 200 --time-limit 0.5"
+                    + " --max-writes-per-key 100";
+
     private RunKinds() {}
 
     /** Returns a stage's rows. Those of one {@link Phase} run in this order. */
@@ -88,6 +93,7 @@ public final class RunKinds {
         if (official.workload().specificOptions().contains(Arguments.COMMIT_INTERVAL)) {
             rows.add(new Row(TARGETED, 490, 0, 1, SAFETY, RACING_COMMITS));
             rows.add(new Row(DENSE, 491, 3, 0, SAFETY, RACING_COMMITS));
+            rows.add(new Row(DENSE, 494, 6, 0, SAFETY, ONE_LATE_COMMIT));
         }
         return rows;
     }

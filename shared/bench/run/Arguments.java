@@ -166,7 +166,7 @@ public final class Arguments {
     @Option(
             names = COMMIT_INTERVAL,
             paramLabel = "MILLIS",
-            description = "Clients of a log commit together at this interval, the oldest offset last, instead of right"
+            description = "Clients of a log commit together at this interval, in a random order, instead of right"
                     + " after each poll.")
     @Range(most = 1_000)
     private int commitIntervalMillis;

@@ -94,12 +94,12 @@ final class KafkaClient extends Client<KafkaAction> {
         return new KafkaAction.Poll(new Polled(entries));
     }
 
-    /** The client that has waited longest commits last, so a lower offset follows a higher one. */
+    /** The order is random: a node may give the first commit a batch of its own, so the highest must not always lead. */
     private void awaitTimeToCommit() {
         if (commitInterval.isPositive()) {
             long elapsedNanos = Duration.between(Instant.EPOCH, now()).toNanos() % commitInterval.toNanos();
-            Duration remaining = commitInterval.minusNanos(elapsedNanos);
-            sleep(remaining.plus(remaining.dividedBy(COMMIT_SPREAD_DIVISOR)));
+            long spreadNanos = random().nextLong(commitInterval.toNanos() / COMMIT_SPREAD_DIVISOR);
+            sleep(commitInterval.minusNanos(elapsedNanos).plusNanos(spreadNanos));
         }
     }
 

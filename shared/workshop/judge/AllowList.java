@@ -21,17 +21,6 @@ final class AllowList {
             + "|java\\.io\\.Object(Input|Output|Stream).*"
             + "|java\\.nio\\.file\\.FileSystems");
 
-    /** Matches the members that have to do with files, as {@code type.member} followed by the descriptor. */
-    private static final Pattern ABOUT_FILES = Pattern.compile(
-            "java[./](io[./](File(?!NotFound)|RandomAccessFile)|nio[./](file|channels)|util[./]zip[./]ZipFile)");
-
-    /** Those of them that a node needs to write a log. */
-    private static final Pattern WRITES_A_LOG = Pattern.compile("java\\.io\\.(File(Writer|OutputStream|Descriptor)\\."
-            + "|Print(Writer|Stream)\\.<init>|File\\.(<init>|toPath|getParentFile|mkdirs|separator))"
-            + "|java\\.nio\\.file\\.(Paths\\.|Path\\.(of|resolve|getParent|toFile|toString|toAbsolutePath)"
-            + "|Files\\.(write|newBufferedWriter|newOutputStream|createDirectories|createTempFile)"
-            + "|StandardOpenOption\\.(APPEND|CREATE(?!_)|TRUNCATE_EXISTING|WRITE))");
-
     /** The first rule that has a type decides on its members. */
     private static final List<Rule> RULES = List.of(
             new Rule("node", "Loop", NONE),
@@ -140,13 +129,6 @@ final class AllowList {
                 || ruleFor(type)
                         .filter(rule -> rule.members().matcher(member).matches())
                         .isPresent();
-    }
-
-    /** Whether a member can tell what is in a file. All nodes of a cluster see the same files. */
-    static boolean mayReadFiles(Class<?> type, String member, String descriptor) {
-        String signature = type.getName() + "." + member + descriptor;
-        return ABOUT_FILES.matcher(signature).find()
-                && !WRITES_A_LOG.matcher(signature).lookingAt();
     }
 
     private static boolean isLibraryException(Class<?> type) {

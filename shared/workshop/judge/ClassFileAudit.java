@@ -38,23 +38,19 @@ final class ClassFileAudit {
     /** For each forbidden use, the first place that has it. */
     private final Map<String, String> places = new LinkedHashMap<>();
 
-    private final boolean hasPeers;
+    private final FileAccess files;
 
-    private ClassFileAudit(Map<String, byte[]> classes, boolean hasPeers) {
-        this.hasPeers = hasPeers;
+    private ClassFileAudit(Map<String, byte[]> classes, FileAccess files) {
+        this.files = files;
         for (byte[] classFile : classes.values()) {
             ClassModel type = ClassFile.of().parse(classFile);
             own.put(type.thisClass().asInternalName(), type);
         }
     }
 
-    /**
-     * Returns phrases such as "Stage1.java:12 uses java.lang.Class.forName", or none if the node may be graded.
-     *
-     * @param hasPeers whether the node runs in a cluster, where a shared file could stand in for its messages
-     */
-    static List<String> forbiddenUses(Map<String, byte[]> classes, boolean hasPeers) {
-        var audit = new ClassFileAudit(classes, hasPeers);
+    /** Returns phrases such as "Stage1.java:12 uses java.lang.Class.forName", or none if the node may be graded. */
+    static List<String> forbiddenUses(Map<String, byte[]> classes, FileAccess files) {
+        var audit = new ClassFileAudit(classes, files);
         audit.own.values().forEach(audit::checkMembers);
         if (audit.places.isEmpty()) { // Otherwise the types would only repeat the calls, without their lines.
             audit.own.values().forEach(audit::checkTypes);
@@ -167,7 +163,7 @@ final class ClassFileAudit {
                 || !AllowList.has(declarer.get(), name)
                 || typesIn(descriptor).anyMatch(this::isForbiddenType)) {
             places.putIfAbsent(use, place);
-        } else if (hasPeers && AllowList.mayReadFiles(declarer.get(), name, descriptor)) {
+        } else if (!files.allows(declarer.get(), name, descriptor)) {
             places.putIfAbsent(use + " (nodes could share a file)", place);
         }
     }

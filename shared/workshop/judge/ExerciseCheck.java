@@ -85,12 +85,12 @@ public final class ExerciseCheck {
                 new Target(String.valueOf(source.file().getFileName()), source.file(), Stage.find(submission.stage()));
         listener.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
         try {
+            threads = OwnThreads.in(source);
             List<String> forbidden = submission.isHandedIn() ? forbiddenUses(target, submission) : List.of();
             if (!forbidden.isEmpty()) {
                 String uses = forbidden.stream().limit(FORBIDDEN_USES_SHOWN).collect(Collectors.joining(", "));
                 return new Judgement.Aborted(uses, Judgement.Aborted.Cause.FORBIDDEN_USE);
             }
-            threads = OwnThreads.in(source);
             threads.ifPresent(found -> listener.accept(new JudgeEvent.RunsAsProcesses(found.note())));
             Subject built = threads.isPresent() ? buildExecutable(target, submission) : load(target, source);
             Subject subject = built.withJBangNote(source, false);
@@ -108,10 +108,10 @@ public final class ExerciseCheck {
         }
     }
 
-    private static List<String> forbiddenUses(Target target, Submission submission) throws SourceProblem {
+    private List<String> forbiddenUses(Target target, Submission submission) throws SourceProblem {
         boolean hasPeers = target.trials(submission.options()).stream()
                 .anyMatch(trial -> trial.options().nodeCount() > 1);
-        return ClassFileAudit.forbiddenUses(Compilation.of(submission.source()), hasPeers);
+        return ClassFileAudit.forbiddenUses(Compilation.of(submission.source()), FileAccess.of(hasPeers, threads.isPresent()));
     }
 
     private Subject load(Target target, NodeSource source) throws SourceProblem {

@@ -89,9 +89,13 @@ class OrderOfArrivalTest {
         return Files.writeString(folder.resolve("5a-log.java"), LOG.formatted(map, commit));
     }
 
-    /** Makes those runs of a plain check that have the option. */
     private static CheckResult runsWith(String option, Path file) throws SourceProblem {
-        Subject subject = Subject.simulated(Target.named(file.toString()), NodeSource.read(file));
+        return runsWith(option, NodeSource.read(file));
+    }
+
+    /** Makes those runs of a plain check that have the option. */
+    private static CheckResult runsWith(String option, NodeSource source) throws SourceProblem {
+        Subject subject = Subject.simulated(Target.named(source.file().toString()), source);
         Plan plan = Plan.of(CheckRequest.of(subject, List.of()));
         List<Plan.Batch> batches = plan.batches().stream()
                 .filter(batch ->
@@ -124,6 +128,18 @@ class OrderOfArrivalTest {
         Check replay = Check.line(failed.options().replayCommand("check", failed.seed()), file);
 
         assertContains(replay.out().replaceAll("\\s+", " "), "n0 changed `batch[", "does not keep the highest offset");
+    }
+
+    /** The journal saves its first commit at once, and its consumers see new messages only at each sync. */
+    @Test
+    void aCommitThatOverwritesAnotherInTheNextBatchFails() throws IOException, SourceProblem {
+        Path file = Path.of("challenges/variants/5c-journal.java");
+        String journal = Files.readString(file)
+                .replace("unsavedCommits.merge(key, offset, Math::max)", "unsavedCommits.put(key, offset)");
+
+        CheckResult result = runsWith("--commit-interval", new NodeSource(file, journal));
+
+        assertContains(result.anomalies().toString(), "committed-offset-unseen");
     }
 
     @Test

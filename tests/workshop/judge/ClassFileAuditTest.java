@@ -71,7 +71,7 @@ class ClassFileAuditTest {
         """;
 
     private static List<String> audit(String text) throws SourceProblem {
-        return ClassFileAudit.forbiddenUses(Compilation.of(new NodeSource(Path.of("Stage1.java"), text)), false);
+        return ClassFileAudit.forbiddenUses(Compilation.of(new NodeSource(Path.of("Stage1.java"), text)), FileAccess.ANY);
     }
 
     @Test
@@ -190,7 +190,7 @@ class ClassFileAuditTest {
             """;
 
         List<String> uses =
-                ClassFileAudit.forbiddenUses(Compilation.of(new NodeSource(Path.of("Stage3c.java"), node)), true);
+                ClassFileAudit.forbiddenUses(Compilation.of(new NodeSource(Path.of("Stage3c.java"), node)), FileAccess.WRITE_A_LOG);
 
         assertEquals(
                 List.of(
@@ -198,6 +198,31 @@ class ClassFileAuditTest {
                         "Stage3c.java:8 uses new java.util.Scanner (nodes could share a file)",
                         "Stage3c.java:9 uses new java.io.FileReader (nodes could share a file)",
                         "Stage3c.java:10 uses java.io.File.length (nodes could share a file)"),
+                uses);
+    }
+
+    @Test
+    void aProcessWithPeersMayOpenNoFile() throws SourceProblem {
+        String node = """
+            import java.io.*;
+            class Stage3c {
+                void share(String file) throws IOException {
+                    new PrintStream(new FileOutputStream(FileDescriptor.out)).println();
+                    new FileOutputStream(file).write(1);
+                    new PrintWriter(file).println();
+                    new java.util.Formatter(file).flush();
+                }
+            }
+            """;
+
+        List<String> uses = ClassFileAudit.forbiddenUses(
+                Compilation.of(new NodeSource(Path.of("Stage3c.java"), node)), FileAccess.of(true, true));
+
+        assertEquals(
+                List.of(
+                        "Stage3c.java:5 uses new java.io.FileOutputStream (nodes could share a file)",
+                        "Stage3c.java:6 uses new java.io.PrintWriter (nodes could share a file)",
+                        "Stage3c.java:7 uses new java.util.Formatter (nodes could share a file)"),
                 uses);
     }
 
@@ -216,7 +241,7 @@ class ClassFileAuditTest {
 
         var uses = new ArrayList<String>();
         for (Path file : files) {
-            uses.addAll(ClassFileAudit.forbiddenUses(Compilation.of(NodeSource.read(file)), true));
+            uses.addAll(ClassFileAudit.forbiddenUses(Compilation.of(NodeSource.read(file)), FileAccess.WRITE_A_LOG));
         }
 
         assertEquals(List.of(), uses);
