@@ -43,8 +43,8 @@ public final class RunKinds {
 
     /** The same for a log that shows its messages in steps: the consumers poll over several steps, and commit once. */
     private static final String ONE_LATE_COMMIT =
-            "--faults contention --commit-interval 500 --concurrency 16n --rate 200 --time-limit 0.5"
-                    + " --max-writes-per-key 100";
+            "--faults contention --commit-interval 500 --concurrency 16n --rate 400 --time-limit 0.5"
+                    + " --max-writes-per-key 400";
 
     private RunKinds() {}
 
@@ -93,7 +93,7 @@ public final class RunKinds {
         if (official.workload().specificOptions().contains(Arguments.COMMIT_INTERVAL)) {
             rows.add(new Row(TARGETED, 490, 0, 1, SAFETY, RACING_COMMITS));
             rows.add(new Row(DENSE, 491, 3, 0, SAFETY, RACING_COMMITS));
-            rows.add(new Row(DENSE, 494, 6, 0, SAFETY, ONE_LATE_COMMIT));
+            rows.add(new Row(DENSE, 494, 8, 0, SAFETY, ONE_LATE_COMMIT));
         }
         return rows;
     }

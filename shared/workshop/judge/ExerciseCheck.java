@@ -111,7 +111,8 @@ public final class ExerciseCheck {
     private List<String> forbiddenUses(Target target, Submission submission) throws SourceProblem {
         boolean hasPeers = target.trials(submission.options()).stream()
                 .anyMatch(trial -> trial.options().nodeCount() > 1);
-        return ClassFileAudit.forbiddenUses(Compilation.of(submission.source()), FileAccess.of(hasPeers, threads.isPresent()));
+        return ClassFileAudit.forbiddenUses(
+                Compilation.of(submission.source()), FileAccess.of(hasPeers, threads.isPresent()));
     }
 
     private Subject load(Target target, NodeSource source) throws SourceProblem {

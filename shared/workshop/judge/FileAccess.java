@@ -18,10 +18,10 @@ enum FileAccess {
 
     /** Those of them that a node needs to write a log. */
     private static final Pattern WRITES_A_LOG = Pattern.compile("java\\.io\\.(File(Writer|OutputStream|Descriptor)\\."
-            + "|Print(Writer|Stream)\\.<init>|File\\.(<init>|toPath|getParentFile|mkdirs|separator))"
-            + "|java\\.util\\.Formatter\\.|java\\.nio\\.file\\.(Paths\\.|Path\\.(of|resolve|getParent|toFile|toString|toAbsolutePath)"
-            + "|Files\\.(write|newBufferedWriter|newOutputStream|createDirectories|createTempFile)"
-            + "|StandardOpenOption\\.(APPEND|CREATE(?!_)|TRUNCATE_EXISTING|WRITE))");
+        + "|Print(Writer|Stream)\\.<init>|File\\.(<init>|toPath|getParentFile|mkdirs|separator))"
+        + "|java\\.util\\.Formatter\\.|java\\.nio\\.file\\.(Paths\\.|Path\\.(of|resolve|getParent|toFile|toString|toAbsolutePath)"
+        + "|Files\\.(write|newBufferedWriter|newOutputStream|createDirectories|createTempFile)"
+        + "|StandardOpenOption\\.(APPEND|CREATE(?!_)|TRUNCATE_EXISTING|WRITE))");
 
     /** Those of them that open nothing. */
     private static final Pattern USES_AN_OPEN_STREAM = Pattern.compile(

@@ -71,7 +71,8 @@ class ClassFileAuditTest {
         """;
 
     private static List<String> audit(String text) throws SourceProblem {
-        return ClassFileAudit.forbiddenUses(Compilation.of(new NodeSource(Path.of("Stage1.java"), text)), FileAccess.ANY);
+        return ClassFileAudit.forbiddenUses(
+                Compilation.of(new NodeSource(Path.of("Stage1.java"), text)), FileAccess.ANY);
     }
 
     @Test
@@ -189,8 +190,8 @@ class ClassFileAuditTest {
             }
             """;
 
-        List<String> uses =
-                ClassFileAudit.forbiddenUses(Compilation.of(new NodeSource(Path.of("Stage3c.java"), node)), FileAccess.WRITE_A_LOG);
+        List<String> uses = ClassFileAudit.forbiddenUses(
+                Compilation.of(new NodeSource(Path.of("Stage3c.java"), node)), FileAccess.WRITE_A_LOG);
 
         assertEquals(
                 List.of(
