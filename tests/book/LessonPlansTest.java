@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LessonPlansTest {
     /** A puzzle shows only a first attempt, and an example is part of the task. */
     private static final Pattern PART_OF_A_SOLUTION =
-            Pattern.compile("challenges/(\\w+)\\.adoc#(?!\\{puzzle}|example)");
+            Pattern.compile("challenges/(\\w+)\\.adoc#(?!\\{[\\w-]*puzzle}|example)");
 
     private static final Pattern DURATION = Pattern.compile("(\\d+) minutes\\)?$");
 
