@@ -65,11 +65,17 @@ jobs:
         id: replay
         shell: bash
         run: |
-          line=$(grep -m 1 'Replay: ' failure.txt | tr -d '\r')
-          echo "line=${line#*Replay: }" >>"$GITHUB_OUTPUT"
+          line=$(grep -m 1 -E '(Replay|Report): ' failure.txt | tr -d '\r')
+          echo "line=${line#*: }" >>"$GITHUB_OUTPUT"
           sed -i 's/StringNode.valueOf("hello")/request.echo()/' workshop/src/Stage1.java
       - name: The pasted replay line passes now
         run: ${{ steps.replay.outputs.line }}
+      - name: The exercise passes in watch
+        shell: bash
+        timeout-minutes: 5
+        run: |
+          : >watch.txt
+          { until grep -q passed watch.txt; do sleep 1; done; echo q; } | ./jbang.cmd watch --plain >>watch.txt
       - run: .\jbang.cmd check workshop\src\Stage1.java --report report.html
       - run: .\jbang.cmd score workshop\src\Stage1.java --seeds 3
       - run: .\jbang.cmd check 1 --processes

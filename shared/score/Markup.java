@@ -82,7 +82,12 @@ public enum Markup {
 
     /** Returns a command that the reader can copy. */
     public String command(List<String> words) {
-        return commandLine(Shell.portable(words));
+        return commandLine(quoted(words));
+    }
+
+    /** A terminal's commands are for the user's own shell, and a page's are the same on every system. */
+    String quoted(List<String> words) {
+        return this == TERMINAL ? Shell.line(words) : Shell.portable(words);
     }
 
     /** Like {@link #command}, for words that are quoted already. */

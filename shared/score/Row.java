@@ -5,7 +5,6 @@ import bench.checker.Anomaly;
 import bench.run.Durability;
 import bench.run.Limits;
 import bench.run.Verdict;
-import bench.support.Shell;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
@@ -161,7 +160,7 @@ public record Row(
                                 markup.sentence(tally.example().anomaly()));
                 blocks.add(markup.paragraph(sentence)
                         + markup.commandLine(
-                                check + " " + Shell.portable(tally.example().options())));
+                                check + " " + markup.quoted(tally.example().options())));
             }
         });
         return Markup.join(blocks);
