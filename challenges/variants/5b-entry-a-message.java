@@ -8,7 +8,7 @@
 // idea: A counter and one entry per message in lin-kv
 // source: github.com/teivah/gossip-glomers, 5b
 // passes: 5b
-// run: 5b --faults crash --time-limit 8 --nemesis-interval 1
+// run: 5b --faults crash --latency 5 --time-limit 8 --nemesis-interval 1
 // caught for: unseen
 // told: message \d+ of key \d+ was acknowledged to .* but never polled
 // seeds: 5

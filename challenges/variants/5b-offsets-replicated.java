@@ -8,8 +8,8 @@
 // idea: Offsets from lin-kv, messages sent to peers
 // source: published in Go, measured invalid under Maelstrom
 // run: 5b
-// caught for: poll-skip
-// told: polled key \d+ up to message \d+; its next poll at .* skipped
+// caught for: int-poll-skip
+// told: polled key \d+ and received \d+ directly after \d+: .* skipped
 // seeds: 3
 
 import java.util.List;

@@ -43,17 +43,16 @@ final class DrawnFailuresTest {
     void aPollStepsOverAGap() throws IOException {
         assertDrawn(
                 "5b-offsets-replicated",
-                step("offset 0: 701", "n0 sets logs[9][0] to [0,701]"),
-                step("send 702", "n0 receives {type:send,key:9,msg:702}"),
-                step("counter 1 → 2", "lin-kv sends {type:cas_ok}", "key:next 9,from:1,to:2"),
-                step("send 703", "n0 receives {type:send,key:9,msg:703}"),
-                step("counter 2 → 3", "n0 sends {type:cas,key:next 9,from:2,to:3"),
-                step("703 gets offset 2", "n0 receives {type:cas_ok}", "key:next 9,from:2,to:3"),
-                step("offset 2: 703", "n0 sets logs[9][2] to [2,703]"),
-                step("poll from 0", "n0 receives {type:poll,", "9:0"),
-                step("offsets 0 and 2", "n0 sends {type:poll_ok,msgs:{9:[[0,701],[2,703]]}}"),
-                step("702 gets offset 1", "at 1 s: n0 receives {type:cas_ok}", "key:next 9,from:1,to:2"),
-                step("offset 1: 702", "n0 sets logs[9][1] to [1,702]"));
+                step("offset 0: 702", "n0 sets logs[8][0] to [0,702]"),
+                step("client sends 703", "n0 receives {type:send,key:8,msg:703}"),
+                step("counter 1 → 2", "lin-kv sends {type:cas_ok}", "key:next 8,from:1,to:2"),
+                step("counter 2 → 3", "n1 sends {type:cas,key:next 8,from:2,to:3"),
+                step("701 gets offset 2", "n1 receives {type:cas_ok}", "key:next 8,from:2,to:3"),
+                step("offset 2: 701", "n1 sets logs[8][2] to [2,701]"),
+                step("poll from 0", "n1 receives {type:poll,", "8:0"),
+                step("offsets 0 and 2", "n1 sends {type:poll_ok,msgs:{8:[[0,702],[2,701]]}}"),
+                step("is delayed", "n0 receives {type:cas_ok}", "key:next 8,from:1,to:2"),
+                step("offset 1: 703", "n0 sets logs[8][1] to [1,703]"));
     }
 
     private static Step step(String label, String... parts) {

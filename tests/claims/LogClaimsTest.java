@@ -59,7 +59,7 @@ final class LogClaimsTest extends LogExperiments {
     void aCrashLeavesAGap() {
         check(
                         "challenges/variants/5b-entry-a-message.java",
-                        "--faults crash --time-limit 8 --nemesis-interval 1 --seeds 5")
+                        "--faults crash --latency 5 --time-limit 8 --nemesis-interval 1 --seeds 5")
                 .failsWith("unseen");
     }
 

@@ -29,8 +29,9 @@ final class ReadmeClaimsTest extends LogExperiments {
         check("6c", UNDER + "partition --availability total").passes();
     }
 
-    @Claim(page = PAGE, says = "a cached log that survives the crash of all nodes")
-    void theCachedLogSurvivesWhatTheWatermarkLoses() {
+    @Claim(page = PAGE, says = "a log that survives the crash of all nodes")
+    void theLogSurvivesWhatTheWatermarkLoses() {
+        assertEquals(List.of(7L), afterAllCrash("5b"));
         assertEquals(List.of(7L), afterAllCrash("5c"));
         assertEquals(List.of(), afterAllCrash("5c-watermark"));
     }

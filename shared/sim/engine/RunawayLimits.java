@@ -4,6 +4,7 @@ import java.util.OptionalDouble;
 import node.Loop;
 import node.Message;
 import sim.runtime.NodeEnded;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stops a node that sends messages or sets timers without end, before it fills the memory. The limits grow with the
@@ -12,6 +13,7 @@ import sim.runtime.NodeEnded;
 final class RunawayLimits {
     private static final long BASE_MESSAGES = 20_000;
     private static final long MESSAGES_PER_OPERATION_AND_NODE = 10;
+    private static final long MESSAGES_PER_KEY = 4;
     private static final long MESSAGES_PER_SECOND = 5_000;
     private static final long TIMERS_PER_MESSAGE = 5;
     private static final long BASE_WAITING_HANDLERS = 10_000;
@@ -22,6 +24,9 @@ final class RunawayLimits {
     private final OptionalDouble expectedOperations;
     private final long startNanos;
     private long clientRequests;
+
+    /** The keys of the maps in clients' requests. A poll can name a thousand, and a node may ask a store about each. */
+    private long requestedKeys;
 
     RunawayLimits(Loop loop, int nodeCount, OptionalDouble expectedOperations) {
         this.loop = loop;
@@ -34,6 +39,9 @@ final class RunawayLimits {
     void checkMessages(Envelope latest, long count) {
         if (Envelope.isClient(latest.src())) {
             clientRequests++;
+            for (JsonNode field : latest.message().body()) {
+                requestedKeys += field.isObject() ? field.size() : 0;
+            }
         }
         if (count > BASE_MESSAGES && count > maxMessages()) {
             throw NodeEnded.flood("floods the network: it has sent more than " + maxMessages()
@@ -70,6 +78,6 @@ final class RunawayLimits {
         double operations = expectedOperations.orElse(clientRequests);
         long forLoad = (long) (MESSAGES_PER_OPERATION_AND_NODE * nodeCount * operations);
         long forTime = MESSAGES_PER_SECOND * ((loop.nanoTime() - startNanos) / 1_000) / 1_000_000;
-        return BASE_MESSAGES + forLoad + forTime;
+        return BASE_MESSAGES + forLoad + MESSAGES_PER_KEY * requestedKeys + forTime;
     }
 }
