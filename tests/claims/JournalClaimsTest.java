@@ -24,7 +24,7 @@ final class JournalClaimsTest extends LogExperiments {
     /** Long enough for a few syncs, and too short for a retry. */
     private static final Duration A_MOMENT = Duration.ofMillis(400);
 
-    @Claim(page = PAGE, says = "if \"acknowledged\" must mean \"stored\"")
+    @Claim(page = "challenges/5c-choosing.adoc", says = "if \"acknowledged\" must mean \"stored\"")
     void sendsAndCommitsSurviveTheCrashOfAllNodes() {
         var cluster = start(2, JOURNAL);
         send(cluster, "n0", 7);
