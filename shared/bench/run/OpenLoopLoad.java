@@ -28,7 +28,7 @@ final class OpenLoopLoad<A> {
     /** A rate is sustained if at most this share of the measured requests fail or add to the backlog. */
     private static final double MAX_SHORTFALL = 0.02;
 
-    /** With this shortfall, the rest of the run would show nothing new. */
+    /** A run that falls this far behind is clearly overloaded, so it ends early. */
     private static final double HOPELESS_SHORTFALL = 0.2;
 
     /** An unanswered request holds a client, a handler or a place in a queue, so this bounds the memory. */

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
  * The types and members that a handed-in node may use. A simulated node shares its JVM with the judge, so nothing here
  * may load a class, run native code, open another object's fields or change the JVM's global state.
  *
- * <p>Files and the standard streams are allowed, because the {@link Sandbox} and the {@link Connection} keep them from
- * the judge. {@link ClassFileAudit} also refuses every member whose signature has a type that is not listed.
+ * <p>Files and the standard streams are on the list, because the {@link Sandbox} and the {@link Connection} keep them
+ * from the judge. {@link FileAccess} restricts files further for a node with peers. {@link ClassFileAudit} also refuses
+ * every member whose signature has a type that is not listed.
  */
 final class AllowList {
     private static final String ALL = ".*";
