@@ -165,7 +165,7 @@ class ProgressFileTest {
                     : new Judgement.Failed(
                             new FailedSeed(Phase.OFFICIAL_RUNS, RunKind.OFFICIAL, 1, false),
                             "",
-                            List.of(new Judgement.Problem("duplicated", 1, "twice")),
+                            List.of(new Judgement.Problem("duplicated", 1, "twice", true)),
                             "",
                             List.of());
         };

@@ -138,7 +138,7 @@ final class LearnerGrader {
         return switch (result.judgement()) {
             case Judgement.Failed failed -> {
                 var lines = new ArrayList<>(List.of("Failed run: " + failed.run()));
-                failed.problems().forEach(problem -> lines.add(problem.anomaly() + ": " + problem.example()));
+                failed.problems().forEach(problem -> lines.add(problem.label() + ": " + problem.example()));
                 lines.add("");
                 if (!result.explanation().isEmpty() && !failed.anomaly().equals(Obstacles.MISSED_LIMIT)) {
                     lines.add("The trace may be of a smaller run, whose values, clients and times differ.");

@@ -73,8 +73,14 @@ public sealed interface Judgement {
      * One kind of anomaly in a run.
      *
      * @param example describes the first occurrence
+     * @param fails false for a note, which would not fail the run on its own
      */
-    record Problem(String anomaly, long count, String example) {}
+    record Problem(String anomaly, long count, String example, boolean fails) {
+        /** Returns the anomaly's name, marked as {@code check} marks a note. */
+        public String label() {
+            return fails ? anomaly : "note: " + anomaly;
+        }
+    }
 
     /** The first lines that the nodes printed or logged in the run that decided the verdict. */
     default List<String> log() {

@@ -45,8 +45,8 @@ final class Judgements {
     }
 
     private static Judgement.Problem problem(Anomaly anomaly) {
-        String prefix = anomaly.severity() == Anomaly.Severity.FAILS ? "" : "note: ";
-        return new Judgement.Problem(anomaly.type(), anomaly.count(), prefix + Excerpt.shown(anomaly.text()));
+        boolean fails = anomaly.severity() == Anomaly.Severity.FAILS;
+        return new Judgement.Problem(anomaly.type(), anomaly.count(), Excerpt.shown(anomaly.text()), fails);
     }
 
     private static Judgement passed(CheckResult result) {

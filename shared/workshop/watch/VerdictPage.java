@@ -59,7 +59,7 @@ final class VerdictPage {
         lines.add(Line.aside("  " + failed.run()));
         for (Judgement.Problem problem : failed.problems()) {
             String count = problem.count() > 1 ? " (" + problem.count() + " times)" : "";
-            lines.addAll(Line.allOf("  " + problem.anomaly() + count + ": " + problem.example()));
+            lines.addAll(Line.allOf("  " + problem.label() + count + ": " + problem.example()));
         }
         if (!failed.log().isEmpty()) {
             lines.add(Line.plain("  Log: " + failed.log().getFirst()));

@@ -324,7 +324,7 @@ class MarksTest {
 
     private static Judgement failure(String anomaly, String text) {
         var seed = new FailedSeed(Phase.OFFICIAL_RUNS, null, 1, false);
-        var problem = new Judgement.Problem(anomaly, 1, text);
+        var problem = new Judgement.Problem(anomaly, 1, text, true);
         return new Judgement.Failed(seed, "a run", List.of(problem), "./jbang check Stage1.java", List.of());
     }
 

@@ -142,6 +142,17 @@ class ExerciseCheckTest {
     }
 
     @Test
+    void aNoteBesideAFailureIsMarkedBeforeItsName() {
+        Judgement judgement = judge(EchoNodes.submission("//JAVA 21\n" + EchoNodes.WRONG_AND_LOGGING));
+
+        List<Judgement.Problem> problems =
+                assertInstanceOf(Judgement.Failed.class, judgement).problems();
+        assertEquals(
+                List.of("mismatch", "note: jbang run fails"),
+                problems.stream().map(Judgement.Problem::label).toList());
+    }
+
+    @Test
     void flawOfTheSourceIsFoundAgainByTheLastFailure() {
         Submission node = EchoNodes.submission(
                 EchoNodes.doing("sleep(java.time.Duration.ofNanos(System.identityHashCode(new Object()) % 9999999));"));

@@ -144,7 +144,7 @@ class WriteUpTest {
     private void fail(String anomaly, List<String> trace) {
         Workspace workspace = Workspace.ofNotebook(folder);
         var failed = new Judgement.Failed(
-                null, "Seed 1.", List.of(new Judgement.Problem(anomaly, 1, "4 is gone")), "", List.of());
+                null, "Seed 1.", List.of(new Judgement.Problem(anomaly, 1, "4 is gone", true)), "", List.of());
         FirstFailure.offer(workspace, new Versions(workspace, STAGE).exercise(), failed, trace);
     }
 }

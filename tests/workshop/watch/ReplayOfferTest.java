@@ -13,7 +13,7 @@ import workshop.judge.Judgement;
 
 class ReplayOfferTest {
     private static List<String> page(String anomaly, boolean canDebug) {
-        var problems = List.of(new Judgement.Problem(anomaly, 1, ""));
+        var problems = List.of(new Judgement.Problem(anomaly, 1, "", true));
         var failed = new Judgement.Failed(
                 new FailedSeed(Phase.OFFICIAL_RUNS, RunKind.OFFICIAL, 1, false), "", problems, "check", List.of());
         return VerdictPage.explanation(failed, new JudgeEvent.Explained(List.of("Why"), Optional.empty(), canDebug))
