@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import score.Markup;
 import testing.CommandResult;
 import testing.FullRun;
 import testing.Jvm;
@@ -42,6 +43,23 @@ class WindowsTest {
         CommandResult check = run("check", node.toString(), "--seeds", "1");
 
         check.assertExitsWith(ExitCodes.FAIL, ".\\jbang.cmd check \"" + node + "\" ", "  x mismatch");
+    }
+
+    /** Prints its arguments as a command for the terminal, and then for a notebook's page. */
+    static final class ScoreReplay {
+        private ScoreReplay() {}
+
+        static void main(String[] words) {
+            System.out.print(Markup.TERMINAL.command(List.of(words)) + Markup.ASCIIDOC.command(List.of(words)));
+        }
+    }
+
+    @Test
+    void aScoresReplayIsQuotedForWindowsOnlyInTheTerminal() throws IOException {
+        List<String> command = Jvm.command(LIKE_WINDOWS, ScoreReplay.class, "check", "my node.java");
+
+        CommandResult.of(Jvm.builder(command))
+                .assertSucceedsWith("    check \"my node.java\"\n", "----\ncheck 'my node.java'\n");
     }
 
     @ParameterizedTest
