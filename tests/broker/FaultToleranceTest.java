@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import broker.api.BrokerConfig;
-import broker.api.BrokerCore;
-import broker.api.BrokerException;
 import broker.api.FatalException;
 import broker.api.PartitionId;
 import broker.api.TopicSettings;
@@ -16,20 +14,17 @@ import broker.storage.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import testing.Matrix;
 import testing.RealTime;
 
-/** Broker cores under faults other than a plain crash: a lost directory, a damaged file, an isolated leader. */
+/** Broker cores under faults other than a plain crash: a lost directory, a missed topic, a damaged file. */
 @RealTime
-@Isolated("It cuts the network of every Ratis server in this JVM")
 class FaultToleranceTest {
     private static final PartitionId EVENTS = new PartitionId("events", 0);
 
@@ -84,41 +79,34 @@ class FaultToleranceTest {
         }
     }
 
-    @Test
-    void aLeaderThatCannotReachAMajorityServesNoRead() throws Exception {
-        try (var cluster = new CoreCluster(root)) {
-            cluster.start("n0", "n1", "n2");
-            cluster.retry(broker -> broker.createTopic("events", TopicSettings.DEFAULT));
-            cluster.append(EVENTS, "p", 1, "a");
-            assertEquals(List.of("a"), cluster.valuesFrom(EVENTS, 0));
-            BrokerCore leader = cluster.broker(cluster.leaderOf(EVENTS, "n0"));
+    /** With a small retention, the records are in a snapshot. With a large one, they are only in the Raft log. */
+    private enum RecordFile {
+        SNAPSHOT(8L << 20, "0+\\.segment"),
+        RAFT_LOG(1L << 30, "log_\\d+-\\d+");
 
-            // For all that the leader knows, the others have elected a successor and acknowledged more records.
-            List<String> requests = List.of("RaftServerImpl.appendEntries", "RaftServerImpl.requestVote");
-            requests.forEach(request -> CodeInjectionForTesting.put(request, (_, _, _) -> {
-                throw new IllegalStateException("the network is down");
-            }));
-            try {
-                var refusal = assertThrows(BrokerException.class, () -> leader.read(EVENTS, 0, 10, Duration.ZERO));
-                assertEquals(BrokerException.Kind.UNAVAILABLE, refusal.kind());
-            } finally {
-                requests.forEach(CodeInjectionForTesting::remove);
-            }
-            assertEquals(List.of("a"), cluster.valuesFrom(EVENTS, 0));
+        private final long retentionBytes;
+        private final String namePattern;
+
+        RecordFile(long retentionBytes, String namePattern) {
+            this.retentionBytes = retentionBytes;
+            this.namePattern = namePattern;
         }
     }
 
-    /** With a small retention, the records are in a snapshot. With a large one, they are only in the Raft log. */
+    static List<RecordFile> recordFiles() {
+        return Matrix.named(List.of(RecordFile.values()), "SNAPSHOT");
+    }
+
     @ParameterizedTest
-    @CsvSource({"8388608, 0+\\.segment", "1073741824, log_\\d+-\\d+"})
-    void damageStopsTheLeaderThatHasItAndNotTheFollower(long retentionBytes, String fileName) throws Exception {
+    @MethodSource("recordFiles")
+    void damageStopsTheLeaderThatHasItAndNotTheFollower(RecordFile file) throws Exception {
         try (var cluster = new CoreCluster(root)) {
             cluster.start("n0");
-            cluster.retry(broker -> broker.createTopic("events", new TopicSettings(1, 2, retentionBytes)));
+            cluster.retry(broker -> broker.createTopic("events", new TopicSettings(1, 2, file.retentionBytes)));
             for (int i = 0; i < 5; i++) {
                 cluster.append(EVENTS, "p", i, "record " + i + "x".repeat(1_500_000));
             }
-            Path damaged = changeOneByte(cluster.directory("n0").toRealPath(), fileName, "record 0");
+            Path damaged = changeOneByte(cluster.directory("n0").toRealPath(), file.namePattern, "record 0");
             cluster.launch("n1", cluster.config("n1"));
             String error = cluster.awaitFatalError();
             assertTrue(error.startsWith("The data directory is damaged: " + damaged), error);

@@ -58,7 +58,7 @@ class ChapterTest {
     @ParameterizedTest
     @MethodSource("stages")
     void theAnswerSurvivesItsChapter(String stage) {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed : Matrix.named(List.of(1L, 2L, 3L), "1")) {
             var outcome = run(stage, chapter(stage), seed, "--time-limit", "10");
             assertEquals(
                     Verdict.PASS,

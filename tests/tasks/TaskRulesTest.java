@@ -85,14 +85,15 @@ class TaskRulesTest {
         assertTrue(seeds.contains(bug.seed()), () -> "seed " + bug.seed() + " is not among " + seeds);
     }
 
-    /** The gate has a bug of each stage, and one for each anomaly that the checkers, and so the gallery, lack. */
+    /** The gate has a bug of each workload, and one for each anomaly that the checkers, and so the gallery, lack. */
     static List<TaskNode> bugsToCatch() throws IOException {
         return Matrix.covering(bugs(), bug -> {
             Trial trial = Target.named(bug.stage()).trials(List.of()).getFirst();
             boolean isInGallery =
                     trial.workload().checker(trial.options()).anomalies().contains(bug.anomaly());
             boolean namesAnomaly = Stage.taskOf(bug.stage()).forbids(bug.anomaly());
-            return namesAnomaly && !isInGallery ? List.of(bug.stage(), bug.anomaly()) : List.of(bug.stage());
+            String workload = trial.workload().name();
+            return namesAnomaly && !isInGallery ? List.of(workload, bug.anomaly()) : List.of(workload);
         });
     }
 
