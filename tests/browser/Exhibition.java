@@ -1,5 +1,7 @@
 //SOURCES ../../shared/bench/process/Children.java
+//SOURCES ../../shared/bench/process/JvmCommand.java
 //SOURCES ../../shared/bench/process/Launcher.java
+//SOURCES ../../shared/bench/process/OrphanKiller.java
 //SOURCES ../../shared/bench/process/Platform.java
 
 package browser;

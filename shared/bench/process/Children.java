@@ -1,7 +1,6 @@
 package bench.process;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +31,7 @@ public final class Children {
     private static final String VARIABLE = "STARTED_BY_THE_BENCH";
     private static final Path PROCESSES = Path.of("/proc");
     private static final String MARKS_BEGIN = "<" + ProcessHandle.current().pid() + "-";
-    private static final Path SHELL = Path.of("/bin/sh"); // Windows has none: there nobody waits
+    private static final Path SHELL = Path.of("/bin/sh"); // Windows has none, and uses OrphanKiller
 
     /** Hears who lives, in a line whenever that changes, and kills those who did when the bench can say no more. */
     private static final String WATCHER = """
@@ -100,11 +99,13 @@ public final class Children {
     }
 
     private static PrintStream startWatcher() throws IOException {
-        if (!Platform.current().isUnix()) return new PrintStream(OutputStream.nullOutputStream());
-        var shell = new ProcessBuilder(SHELL.toString(), "-c", WATCHER.formatted(MARKS_BEGIN))
+        List<String> command = Platform.current().isUnix()
+                ? List.of(SHELL.toString(), "-c", WATCHER.formatted(MARKS_BEGIN))
+                : JvmCommand.likeThisOne(OrphanKiller.class, List.of());
+        var builder = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD) // whoever reads ours is not to wait for it
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        return new PrintStream(shell.start().getOutputStream(), true);
+        return new PrintStream(builder.start().getOutputStream(), true);
     }
 
     private static synchronized void tellWatcher() {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -29,13 +30,13 @@ class TerminationTest {
      * @param tell a shell's commands that print their ids in a line
      * @param afterStdin what a node does when its stdin has ended
      */
-    private void endBench(String tell, String afterStdin, Consumer<Process> end)
+    private void endBench(String tell, String afterStdin, Consumer<Process> end, String... jvmOptions)
             throws IOException, InterruptedException {
         var pipe = folder.resolve("pipe");
         new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
         var node = Script.node(folder, "{ " + tell + "; } > '" + pipe + "'; reply init_ok", Script.ECHO);
         Files.writeString(Path.of(node.getLast()), Files.readString(Path.of(node.getLast())) + afterStdin);
-        var command = Jvm.command(EndlessBench.class);
+        var command = Jvm.command(List.of(jvmOptions), EndlessBench.class);
         command.addAll(node);
         var output = folder.resolve("output");
         var bench = new ProcessBuilder(command)
@@ -68,5 +69,14 @@ class TerminationTest {
                 "env -i sleep 1000 >&2 & echo $$ $! " + orphan,
                 "while :; do sleep 1000; done",
                 Process::destroyForcibly);
+    }
+
+    @Test
+    void aKilledJudgeLeavesNoNodeOnWindowsEither() throws IOException, InterruptedException {
+        endBench(
+                "sleep 1000 >&2 & echo $$ $!",
+                "while :; do sleep 1000; done",
+                Process::destroyForcibly,
+                "-D" + Platform.PROPERTY + "=windows");
     }
 }
