@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.FullRun;
 import testing.RealTime;
 
 /** A follower's reply promises only what is on its disk, and a follower that has broken a promise does not start. */
@@ -293,6 +294,7 @@ class FollowerTest {
     }
 
     @ParameterizedTest
+    @FullRun
     @EnumSource
     void evenAfterARestartItStopsInsteadOfDroppingCommittedEntries(OtherHistory history) throws Exception {
         List<LogEntryProto> entries = commit(2, "first", "second");

@@ -135,6 +135,7 @@ class ReplicationTest {
     }
 
     @Test
+    @FullRun
     void aLaggingAndAReplacedBrokerCatchUpAfterTheRaftLogIsPurged() throws Exception {
         try (var cluster = new CoreCluster(root)) {
             cluster.start("n0", "n1", "n2");

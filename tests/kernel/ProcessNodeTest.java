@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import testing.FullRun;
 
 /** The contract, kept by a real process on real pipes; and what a process owes besides, which has lines and an end. */
 @Order(1) // it takes long
@@ -304,6 +305,7 @@ class ProcessNodeTest extends NodeContract {
     }
 
     @Test
+    @FullRun
     void norDoesItWhenMoreHasComeThanTheNodeTakesIn() throws IOException, InterruptedException {
         try (var node = new WithAProcess(log())) {
             node.play(INIT + "c1 -> n0 {'type':'spin','msg_id':1}\n"

@@ -77,6 +77,7 @@ class JavaFileTest extends WithClone {
     }
 
     @ParameterizedTest
+    @FullRun
     @CsvSource(delimiter = '|', textBlock = """
         //SOURCES Part.java                   | Part.java
         //SOURCES A.java, B.java;Part.java    | Part.java

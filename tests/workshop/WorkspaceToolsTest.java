@@ -98,6 +98,7 @@ class WorkspaceToolsTest {
     }
 
     @Test
+    @FullRun
     void theVerbsFindTheWorkspaceOrDoWithoutOne() throws Exception {
         var course = copiedCourse("course");
         verb(course, course, "hint", "3c").assertSucceedsWith("hint 3c -n 2");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import testing.FullRun;
 import testing.RealTime;
 import testing.Runs;
 
@@ -247,6 +248,7 @@ class ProcessRunTest {
 
     @RealTime
     @ParameterizedTest
+    @FullRun
     @CsvSource(delimiter = '|', textBlock = """
         while :; do :; done | n0 seems stuck in a loop
         exec >&-            | n0 closed its stdout but is still running, so it cannot reply

@@ -75,6 +75,7 @@ class WarmJudgeTest {
 
     /** The blocked thread cannot be ended, so this needs a JVM that can be thrown away. */
     @Test
+    @FullRun
     void awaitUnderALockInsideTheJdkIsNotCalledALoop() throws InterruptedException {
         String node = EchoNodes.doing("""
             var map = new java.util.concurrent.ConcurrentHashMap<Integer, Integer>();

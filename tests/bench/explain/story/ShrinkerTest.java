@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import node.Node;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,8 +54,8 @@ class ShrinkerTest {
         return failure.outcome().anomalies().getFirst().type();
     }
 
-    @Tag("long")
     @ParameterizedTest
+    @FullRun
     @CsvSource({
         // file, run, nodes, operations besides those of the final phase, whether a fault is needed
         "1-short-buffer, 1, 1, 1, false",
