@@ -75,7 +75,7 @@ jobs:
         timeout-minutes: 5
         run: |
           : >watch.txt
-          { until grep -q passed watch.txt; do sleep 1; done; echo q; } | ./jbang.cmd watch --plain >>watch.txt
+          { until grep -q 'Exercise 1 passed' watch.txt; do sleep 1; done; echo q; } | ./jbang.cmd watch --plain >>watch.txt
       - run: .\jbang.cmd check workshop\src\Stage1.java --report report.html
       - run: .\jbang.cmd score workshop\src\Stage1.java --seeds 3
       - run: .\jbang.cmd check 1 --processes
