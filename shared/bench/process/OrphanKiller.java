@@ -27,7 +27,7 @@ final class OrphanKiller {
         children.forEach(OrphanKiller::killWithDescendants);
     }
 
-    /** A handle never refers to a later process with the same ID, so the IDs are resolved as soon as they arrive. */
+    /** The system may reuse an ID after its process has exited. A handle that is taken now is safe from that. */
     private static List<ProcessHandle> processesIn(String line) {
         return PROCESS_ID
                 .matcher(line)
