@@ -49,9 +49,6 @@ final class TaskCommand extends Verb {
                 .ifPresentOrElse(
                         workspace -> printFile(choice, workspace),
                         () -> print("Starter:   " + choice.launcher() + " start"));
-        choice.workspace()
-                .flatMap(workspace -> workspace.replacedStarter(choice.exercise()))
-                .ifPresent(this::print);
         return ExitCodes.PASS;
     }
 

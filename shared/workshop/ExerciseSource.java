@@ -1,5 +1,6 @@
 package workshop;
 
+import bench.source.JacksonVersion;
 import bench.source.NodeSource;
 import bench.source.ScriptHeader;
 import bench.support.UserError;
@@ -37,18 +38,16 @@ public final class ExerciseSource {
         return name.toString();
     }
 
+    /** Whether {@code text} is the exercise's starter, apart from white space at its ends and Jackson's line. */
+    public static boolean isStarter(Exercise exercise, String text) {
+        String starter = JacksonVersion.withoutLine(starter(exercise)).strip();
+        return JacksonVersion.withoutLine(text).strip().equals(starter);
+    }
+
     public static String starter(Exercise exercise) {
-        return starter(exercise, exercise.starter());
-    }
-
-    static boolean hasCoursesStarter(Exercise exercise) {
-        return exercise.starter().toAbsolutePath().getParent().endsWith("challenges/exercises");
-    }
-
-    /** Returns this file as it would be handed out for the exercise. */
-    static String starter(Exercise exercise, Path file) {
-        String starter = adapted(file, exercise);
-        boolean isBorrowed = exercise.isAssigned() && hasCoursesStarter(exercise);
+        String starter = adapted(exercise.starter(), exercise);
+        boolean isBorrowed = exercise.isAssigned()
+                && exercise.starter().toAbsolutePath().getParent().endsWith("challenges/exercises");
         if (!isBorrowed) {
             return starter;
         }

@@ -381,21 +381,13 @@ public final class Workspace {
         return progressFile;
     }
 
-    /** Says how to get the present starter, if the file is an untouched one that the task no longer describes. */
-    public Optional<String> replacedStarter(Exercise exercise) {
-        return source(exercise)
-                .filter(source -> StarterVersions.isReplaced(exercise, source.text()))
-                .map(_ -> file(exercise) + " is an earlier starter, which this task and its hints do not describe."
-                        + " Delete it, and run " + Shell.jbang() + " start . in the workspace to get the present one.");
-    }
-
     /** Whether the file exists and differs from the starter. A file that cannot be read counts as edited. */
     public boolean isEdited(Exercise exercise) {
         if (isMissing(exercise)) {
             return false;
         }
         return source(exercise)
-                .filter(source -> StarterVersions.isUntouched(exercise, source.text()))
+                .filter(source -> ExerciseSource.isStarter(exercise, source.text()))
                 .isEmpty();
     }
 

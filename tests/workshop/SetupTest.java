@@ -111,6 +111,19 @@ class SetupTest {
     }
 
     @Test
+    void aStarterWithAnotherCommentCountsAsTheLearnersFileAndStays() throws IOException {
+        Workspace workspace = Setup.run(COURSE, temp).workspace();
+        assertFalse(workspace.isEdited(exercise("4")));
+        String reworded = ExerciseSource.starter(exercise("4")).replace("TODO:", "TODO: Try a lock?");
+        Workspaces.write(workspace, "4", reworded);
+
+        Setup.run(COURSE, temp);
+
+        assertTrue(workspace.isEdited(exercise("4")));
+        assertEquals(reworded, Files.readString(workspace.file(exercise("4"))));
+    }
+
+    @Test
     void anEarlierPomIsReplacedUnlessItsOwnerChangedIt() throws IOException {
         assertEquals(List.of(), Setup.run(COURSE, temp).pomAdditions());
         Path pom = temp.resolve("pom.xml");

@@ -25,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import text.Utf8;
 import workshop.ExerciseSource;
-import workshop.StarterVersions;
 import workshop.TextFiles;
 import workshop.Workspace;
 import workshop.exercise.Catalog;
@@ -159,7 +158,7 @@ final class WorkingCopy {
         for (Entry candidate : candidates) {
             String text = text(candidate);
             boolean isNew = texts.add(text);
-            if (isNew && !StarterVersions.isUntouched(exercise, text)) {
+            if (isNew && !ExerciseSource.isStarter(exercise, text)) {
                 edited.add(candidate);
             }
         }
@@ -298,7 +297,7 @@ final class WorkingCopy {
             String text = text(file);
             boolean isStarter = catalog.all().stream()
                     .filter(exercise -> couldAnswer(file, exercise))
-                    .anyMatch(exercise -> StarterVersions.isUntouched(exercise, text));
+                    .anyMatch(exercise -> ExerciseSource.isStarter(exercise, text));
             return !isStarter && !graded.contains(text) && !text.contains("org.junit.");
         } catch (IOException _) {
             return isUsable(file);
@@ -308,7 +307,7 @@ final class WorkingCopy {
     private boolean isUnanswered(Exercise exercise) {
         try {
             String text = TextFiles.normalized(Utf8.read(folder.resolve(fileOf(exercise))));
-            return StarterVersions.isUntouched(exercise, text);
+            return ExerciseSource.isStarter(exercise, text);
         } catch (IOException e) {
             return !answers.containsKey(exercise.id());
         }

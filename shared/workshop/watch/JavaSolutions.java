@@ -41,7 +41,7 @@ public final class JavaSolutions implements Solutions {
 
     @Override
     public String instruction(Exercise exercise) {
-        return workspace.replacedStarter(exercise).orElse("Edit " + file(exercise) + ". Every save is judged.");
+        return "Edit " + file(exercise) + ". Every save is judged.";
     }
 
     @Override
