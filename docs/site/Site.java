@@ -17,11 +17,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Document;
+import score.plot.PictureStyle;
 
 /** All pages of the book, with their links checked. */
 public final class Site implements Publication {
-    private static final List<String> THEME = List.of(
-            "pictures.css", "book.css", "book.js", "knob.js", "questions.js", "search.js", "slides.js", "slides.css");
+    private static final List<String> THEME =
+            List.of("book.css", "book.js", "knob.js", "questions.js", "search.js", "slides.js", "slides.css");
 
     /** Folders that may have pictures and stories. */
     private static final List<String> MATERIAL = List.of("challenges", "docs");
@@ -128,6 +129,7 @@ public final class Site implements Publication {
         for (String file : THEME) {
             files.put(file, Files.readAllBytes(root.resolve("docs/theme").resolve(file)));
         }
+        files.put("pictures.css", PictureStyle.read(root).css().getBytes(StandardCharsets.UTF_8));
         return files;
     }
 

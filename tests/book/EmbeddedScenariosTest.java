@@ -14,6 +14,7 @@ import java.io.Writer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import org.jsoup.Jsoup;
@@ -42,7 +43,7 @@ class EmbeddedScenariosTest extends WithPress {
         }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(ROOT.resolve(VIEW))) {
             for (Path file : files) {
-                Files.copy(file, root.resolve(VIEW).resolve(file.getFileName()));
+                Files.copy(file, root.resolve(VIEW).resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
         for (String file : List.of(

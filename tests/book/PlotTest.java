@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import score.plot.PictureStyle;
 import site.BrokenBook;
 import site.Course;
 import site.Pictures;
@@ -47,7 +48,8 @@ class PlotTest {
 
     @Test
     void everyPictureHasTheStyleOfTheTheme() throws IOException {
-        var style = Files.readString(Path.of("docs/theme/pictures.css"));
+        var style = PictureStyle.read(Path.of("")).css();
+        assertTrue(style.contains("--paper:"), "the style lacks the palette");
         try (var files = Files.walk(Path.of("docs"))) {
             for (var picture :
                     files.filter(file -> file.toString().endsWith(".svg")).toList())

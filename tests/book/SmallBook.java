@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import score.plot.PictureStyle;
 import site.Course;
 
 /** A book of one chapter. */
@@ -38,6 +39,8 @@ final class SmallBook {
                 "search.js",
                 "slides.js",
                 "slides.css")) Files.createFile(folder.resolve("docs/theme").resolve(file));
+        Files.createDirectories(folder.resolve(PictureStyle.PALETTE).getParent());
+        Files.createFile(folder.resolve(PictureStyle.PALETTE));
         return folder;
     }
 

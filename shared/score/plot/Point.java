@@ -2,7 +2,7 @@ package score.plot;
 
 /** A point in the units of a chart's axes. */
 public record Point(double x, double y, Tone tone) {
-    /** What a point or a line means to the reader. The theme's {@code pictures.css} has the colours. */
+    /** What a point or a line means to the reader. {@link PictureStyle} has the colours. */
     public enum Tone {
         /** What the text is about, such as the course's solution. Its name is bold. */
         ACCENT("--link"),

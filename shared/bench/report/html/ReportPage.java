@@ -146,7 +146,7 @@ public final class ReportPage {
         String whole = libraries + "\n(() => {\n\"use strict\";\n" + files.join(VIEW_SCRIPTS) + script + "})();\n";
         String code = whole.replace("\r\n", "\n"); // as a browser does before it checks the hash
         return html.replace("{{script-hash}}", sha256(code))
-                .replace("/* {{style}} */", files.join(List.of("base.css", "cluster.css")) + style)
+                .replace("/* {{style}} */", files.join(List.of("palette.css", "base.css", "cluster.css")) + style)
                 .replace("/* {{script}} */", code);
     }
 
