@@ -145,7 +145,7 @@ class ReleasedDirectoryTest {
 
     /**
      * One broker of release 8b8549a9 wrote format-3.zip. It deleted the topic "again" and created it again, and put the
-     * keys a to f into the three partitions of "keyed".
+     * keys a to f into the three partitions of "keyed". Its producer has expired, so the test appends as a new one.
      */
     @Test
     @RealTime
@@ -153,7 +153,7 @@ class ReleasedDirectoryTest {
         Path folder = root.resolve("version 3");
         unpack("format-3.zip", folder);
         String append = """
-            {"producer": "p", "sequence": %d, "records": [{"key": "a", "value": "a"}, {"key": "b", "value": "b"},
+            {"producer": "new", "sequence": 0, "records": [{"key": "a", "value": "a"}, {"key": "b", "value": "b"},
              {"key": "c", "value": "c"}, {"key": "d", "value": "d"}, {"key": "e", "value": "e"}, {"key": "f", "value": "f"}]}
             """;
         try (var broker = new TestBroker(folder, "n0", OptionalInt.of(VERSION_3_CLUSTER_PORT))) {
@@ -172,8 +172,8 @@ class ReleasedDirectoryTest {
                             .json()
                             .get("retentionBytes")
                             .longValue());
-            broker.post("/topics/keyed/records", append.formatted(0)).assertOk(); // a retry
-            broker.post("/topics/keyed/records", append.formatted(1)).assertOk();
+            broker.post("/topics/keyed/records", append).assertOk();
+            broker.post("/topics/keyed/records", append).assertOk(); // a retry
             assertEquals(
                     List.of("a", "d", "a", "d"),
                     broker.get("/topics/keyed/partitions/1/records").json().findValuesAsString("key"));
