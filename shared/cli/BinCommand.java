@@ -33,7 +33,8 @@ public final class BinCommand extends Verb {
     @Parameters(
             arity = "1..*",
             paramLabel = "STAGE|FILE",
-            description = "A stage (3c), a .java file, a design (3d-tree4) or a kept version.")
+            description = "A stage's solution (3c), a .java file, one of the course's designs (3d-tree4), or a"
+                    + " version that you kept.")
     private List<String> words;
 
     @Override

@@ -38,7 +38,7 @@ import score.Limit;
 /** Turns a command line into one {@link CheckRequest} for each stage or file, runs them, and prints the results. */
 @Command(
         name = "check",
-        description = "Runs a node in the simulator, with many seeds, and judges every run.",
+        description = "Tests a node in many simulated runs, and explains the first failure.",
         exitCodeList = {
             "0:every run passed",
             "1:a run failed, or a node does not compile or cannot be constructed",
@@ -51,10 +51,9 @@ import score.Limit;
 final class CheckCommand extends Verb {
     @Parameters(
             paramLabel = "STAGE|FILE",
-            description =
-                    "A stage (3c), a .java file, a design (3d-tree4) or a kept version. A stage before a file names"
-                        + " that file's stage: 3a BroadcastNode.java. Default: stages 1 to 6c. Stage 7 runs three real"
-                        + " brokers.")
+            description = "A stage's solution (3c), a .java file, or another node's name (3d-tree4). If a file's"
+                    + " name has no stage, put the stage first: 3a MyNode.java. Default: the solutions to stages"
+                    + " 1 to 6c.")
     private List<String> words = List.of();
 
     @Mixin
@@ -84,7 +83,7 @@ final class CheckCommand extends Verb {
     @Option(
             names = BrokerCheck.CLIENT,
             paramLabel = "NAME",
-            description = "For stage 7: http, or kafka for Apache Kafka's Java client. Default: http.")
+            description = "For stage 7: whether the clients use http or kafka. Default: http.")
     private String brokerClient;
 
     @Mixin
@@ -92,20 +91,20 @@ final class CheckCommand extends Verb {
 
     @Option(
             names = StressRuns.OPTION,
-            description = "Instead of the official runs, make 200 that vary the cluster's size, clients, latency and"
-                    + " faults, and aim faults at awkward moments. Options that you give stay fixed.")
+            description = "Make 200 runs, each with a random number of nodes, latency and mix of faults.")
     private boolean stress;
 
     @Option(
             names = RunLimit.OPTION,
             paramLabel = "FIGURE=N",
-            description = "Fail a seed of the first official run in which a figure is worse than this, as an assignment"
-                    + " does: server_msgs_per_op=10. May be repeated.")
+            description =
+                    "Fail if a measured figure is worse than this, as in server_msgs_per_op=10. May be" + " repeated.")
     private Map<String, Double> limits = new LinkedHashMap<>();
 
     @Option(
             names = Plan.ALL_RUNS,
-            description = "Make the runs that grade an exercise with these options, and not only the official ones.")
+            description = "Also make the small runs and the stress runs with the options that you give, as grading"
+                    + " does.")
     private boolean allRuns;
 
     @Mixin

@@ -10,8 +10,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /**
- * Lays out {@code check --help}: one screen for a learner, and then the other options by purpose. Picocli's own groups
- * cannot do that, because they would have to cut across the mixins that {@code check} shares with other verbs.
+ * Lays out {@code check --help}: one screen for a learner, and then the options that the chapters and guides use, by
+ * purpose. The manual's reference has the rest. Picocli's own groups cannot do that, because they would have to cut
+ * across the mixins that {@code check} shares with other verbs.
  */
 final class CheckHelp {
     private static final String EXAMPLES = """
@@ -23,25 +24,20 @@ final class CheckHelp {
 
         """;
 
+    private static final String OTHER_OPTIONS =
+            "%nThe other options, such as --json, are on the manual's page \"Commands\",%ndocs/commands.adoc in the"
+                    + " course's folder.%n";
+
     private static final List<Group> GROUPS = List.of(
             new Group("Common options", "--seed --trace --report --play"),
-            new Group(
-                    "More runs and faults",
-                    "--seeds --faults --nemesis --nemesis-interval --stress --search --time --schedule --test-count"
-                            + " --all-runs"),
+            new Group("More runs and faults", "--seeds --faults --nemesis --nemesis-interval --stress --search"),
             new Group(
                     "The cluster and its clients",
-                    "--workload --node-count --concurrency --rate --time-limit --latency --latency-dist --topology"
-                            + " --service-time --key-count --max-txn-length --max-writes-per-key --commit-interval"
-                            + " --wire --client"),
-            new Group(
-                    "What fails a run", "--official --strict --availability --consistency-models --limit --disk-quota"),
-            new Group("After a failure", "--save-test --debug --debug-port --no-story --sandbox"),
-            new Group("Output", "--verbose --json --history --text --help"),
-            new Group(
-                    "Real processes and other languages",
-                    "--processes --bin --bin-arg --jobs --store --log-stderr --log-net-send --log-net-recv --nodes"
-                            + " --node --nodes-file"));
+                    "--workload --node-count --concurrency --rate --time-limit --latency --latency-dist"
+                            + " --service-time --client"),
+            new Group("What fails a run", "--availability --consistency-models --disk-quota"),
+            new Group("After a failure", "--save-test --debug --no-story"),
+            new Group("Real processes and other languages", "--processes --bin --jobs --sandbox"));
 
     private record Group(String heading, List<String> names) {
         Group(String heading, String names) {
@@ -62,9 +58,12 @@ final class CheckHelp {
     static void install(CommandSpec check) {
         var sections = check.usageMessage().sectionMap();
         sections.put(UsageMessageSpec.SECTION_KEY_PARAMETER_LIST, CheckHelp::examplesAndArgument);
-        sections.put(
-                UsageMessageSpec.SECTION_KEY_OPTION_LIST,
-                help -> GROUPS.stream().map(group -> group.render(help)).collect(joining()));
+        sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CheckHelp::options);
+    }
+
+    private static String options(Help help) {
+        String groups = GROUPS.stream().map(group -> group.render(help)).collect(joining());
+        return groups + help.createHeading(OTHER_OPTIONS);
     }
 
     private static String examplesAndArgument(Help help) {

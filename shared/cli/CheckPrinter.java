@@ -45,15 +45,12 @@ final class CheckPrinter {
 
     /** The options that say how much to print. */
     static final class Verbosity {
-        @Option(
-                names = "--no-story",
-                description = "Report failures without explaining them. This is faster, because it skips shrinking the"
-                        + " failing run.")
+        @Option(names = "--no-story", description = "Report a failure without its explanation, which is faster.")
         private boolean noStory;
 
         @Option(
                 names = "--trace",
-                description = "Print every event of the explained run, or of the passing run given by --seed.")
+                description = "Print every event of the failing run, or of the run that --seed names.")
         private boolean trace;
 
         @Option(

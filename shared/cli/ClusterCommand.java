@@ -45,8 +45,8 @@ final class ClusterCommand extends Verb {
     @Option(
             names = "--cluster-port",
             paramLabel = "N",
-            description = "The membership port of n0. The other brokers take the next two, and Raft listens 1000"
-                    + " above each. Default: ${DEFAULT-VALUE}.")
+            description = "The port on which n0 talks to the other brokers, which take the next two. Each also uses"
+                    + " the port 1000 above its own. Default: ${DEFAULT-VALUE}.")
     private int clusterPort = 7946;
 
     @Option(

@@ -22,15 +22,14 @@ final class ExerciseChoice {
             index = "0",
             arity = "0..1",
             paramLabel = "EXERCISE",
-            description =
-                    "An exercise, such as 3c. Default: the current one. The verb solution also takes a design, such as"
-                            + " 3d-tree4 or 3d-solution.")
+            description = "An exercise, such as 3c. Default: the current one. The verb solution also takes one of"
+                    + " the course's designs, such as 3d-tree4.")
     private String id;
 
     @Option(
             names = "--workspace",
             paramLabel = "DIR",
-            description = "The workspace. Default: the one around the working directory, or workshop/.")
+            description = "The folder with your exercises. Default: the one that you are in, or workshop/.")
     private Path folder;
 
     /** @param workspace empty if the learner has none */

@@ -29,12 +29,10 @@ final class FailureOptions {
     @Option(
             names = SAVE_TEST,
             paramLabel = "OUT",
-            description = "Save a failure as a JUnit test in this new .java file, for test-node, Maven or an IDE.")
+            description = "Save a failure as a JUnit test in this new .java file.")
     private Path testPath;
 
-    @Option(
-            names = DEBUG,
-            description = "After shrinking a failure, wait for a debugger on this machine, and replay the shrunk run.")
+    @Option(names = DEBUG, description = "After a failure, wait for a debugger to attach, and replay the failing run.")
     private boolean debug;
 
     @Option(
@@ -43,7 +41,9 @@ final class FailureOptions {
             description = "The port on which --debug waits. 0 picks a free one. Default: " + DEFAULT_PORT + ".")
     private Integer port;
 
-    @Option(names = PLAY, description = "After shrinking a failure, open it in the browser as play does.")
+    @Option(
+            names = PLAY,
+            description = "After a failure, open the failing run in the browser, where you can change it by hand.")
     private boolean play;
 
     private Optional<TestFile> testFile = Optional.empty();

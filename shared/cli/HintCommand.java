@@ -14,7 +14,7 @@ import workshop.AnomalyHint;
 /** Reveals an exercise's hints one at a time. */
 @Command(
         name = "hint",
-        description = "Shows an exercise's next hint, and the hint for the anomaly that it last failed with.",
+        description = "Shows an exercise's next hint, and advice on its last failure.",
         exitCodeList = {
             "0:the hint was shown",
             "64:bad command line: an unknown exercise or option",
@@ -28,7 +28,7 @@ final class HintCommand extends Verb {
     @Option(
             names = {"-n", "--number"},
             paramLabel = "N",
-            description = "Show the first N hints. Without a workspace, the default is 1.")
+            description = "Show the first N hints.")
     private Integer number;
 
     @Override

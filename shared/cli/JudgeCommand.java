@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 /** Judges a history that somebody else recorded. */
 @Command(
         name = "judge",
-        description = "Judges a history recorded by Maelstrom, or by a Jepsen test with the same operations.",
+        description = "Judges a history, the requests and replies that Maelstrom or a Jepsen test has recorded.",
         exitCodeList = {
             "0:the history passes",
             "1:the history has an anomaly",
@@ -44,8 +44,8 @@ final class JudgeCommand extends Verb {
     @Parameters(
             index = "0",
             paramLabel = "WORKLOAD",
-            description = "Maelstrom's name for the workload, such as broadcast, or elle-cli's name for a model:"
-                    + " cas-register, counter, list-append, rw-register, set or set-full.")
+            description = "The kind of requests: a workload of Maelstrom, such as broadcast, or one of"
+                    + " cas-register, counter, list-append, rw-register, set and set-full.")
     private String workload;
 
     @Parameters(

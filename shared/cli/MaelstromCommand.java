@@ -68,7 +68,8 @@ final class MaelstromCommand extends Verb {
     @Parameters(
             paramLabel = "STAGE|FILE",
             arity = "1..*",
-            description = "A stage (3c), a .java file, a design (3d-tree4) or a kept version.")
+            description = "A stage's solution (3c), a .java file, one of the course's designs (3d-tree4), or a"
+                    + " version that you kept.")
     private List<String> words;
 
     @Option(names = "--bin", paramLabel = "PROGRAM", description = "An executable to run as the node, in any language.")

@@ -35,9 +35,8 @@ final class PlayCommand extends Verb {
     @Parameters(
             arity = "1..2",
             paramLabel = "STAGE|FILE",
-            description =
-                    "A stage (8b), a .java file, a design (3d-tree4) or a kept version. A stage before a file names"
-                            + " that file's stage.")
+            description = "A stage's solution (3c), a .java file, one of the course's designs (3d-tree4), or a"
+                    + " version that you kept. To choose a file's stage, put the stage first.")
     private List<String> words;
 
     @Option(

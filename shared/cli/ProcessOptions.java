@@ -60,10 +60,8 @@ final class ProcessOptions {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description =
-                    "With processes: how many seeds run at the same time. Default: up to 4, as far as the cores allow;"
-                            + " 1 with a --log option. With 1, the small runs come first instead of running beside the"
-                            + " others.")
+            description = "With processes: how many runs to make at the same time. Default: up to 4, or 1 with a"
+                    + " --log option.")
     private Integer jobs;
 
     @Mixin

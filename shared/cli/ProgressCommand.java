@@ -47,9 +47,8 @@ final class ProgressCommand extends Verb {
 
     @Parameters(
             paramLabel = "DIR",
-            description =
-                    "Workspaces, or projects in which watch --bin ran. They are only read. With --verify, also zips,"
-                            + " and the download of Moodle, Canvas or GitHub Classroom. Default: your own.")
+            description = "The learners' folders, which are not changed. With --verify, also zips, or a download"
+                    + " from Moodle, Canvas or GitHub Classroom. Default: your own.")
     private List<Path> folders = List.of();
 
     @Option(names = "--json", description = "Print JSON instead of a table.")
@@ -75,9 +74,8 @@ final class ProgressCommand extends Verb {
     @Option(
             names = "--first-seed",
             paramLabel = "K",
-            description =
-                    "With --verify or --designs: count seeds from this one, to make runs that learners have not seen."
-                            + " Default: 1.")
+            description = "With --verify or --designs: start the seeds at this number, to get runs that the"
+                    + " learners have not seen. Default: 1.")
     private Long firstSeed;
 
     @Option(
@@ -89,8 +87,8 @@ final class ProgressCommand extends Verb {
 
     @Option(
             names = "--designs",
-            description = "With --assignment: instead of workspaces, judge its starters and solutions, and the course's"
-                    + " designs.")
+            description = "With --assignment: test the assignment itself, by judging its starters, its solutions"
+                    + " and the course's designs.")
     private boolean designs;
 
     @Override

@@ -32,9 +32,8 @@ final class ResultFiles {
     @Option(
             names = "--history",
             paramLabel = "OUT",
-            description =
-                    "Write the history of one run to this file, one event per line: in Jepsen's format if OUT ends in"
-                            + " .edn, otherwise as JSON.")
+            description = "Write one run's requests and replies to this file: in Maelstrom's format if OUT ends in"
+                    + " .edn, otherwise as JSON.")
     private Path historyPath;
 
     @Option(
@@ -46,8 +45,7 @@ final class ResultFiles {
     @Option(
             names = "--report",
             paramLabel = "OUT",
-            description = "Write one run to this file as an interactive HTML page: the failing run that is explained,"
-                    + " or else the first.")
+            description = "Write the failing run, or else the first, as a web page that you can step through.")
     private Path reportPath;
 
     private Output json;

@@ -32,8 +32,8 @@ final class SandboxOption {
 
     @Option(
             names = Sandbox.OPTION,
-            description = "Run a learner's file in the sandbox of progress --verify, away from your files and your"
-                    + " network.")
+            description =
+                    "Run the node in the sandbox for grading, where it cannot reach your files or your" + " network.")
     private boolean isOn;
 
     boolean isOn() {

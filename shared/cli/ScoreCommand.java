@@ -29,7 +29,8 @@ import workshop.notebook.Notebook;
 /** Measures designs: the course's solutions and variants, or a user's own nodes. */
 @Command(
         name = "score",
-        description = "Measures nodes on the same seeds, and shows what each change gains and costs.",
+        description =
+                "Measures nodes under the same conditions, and shows how their messages and latencies" + " differ.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  score --compare first,src/Stage3d.java     a kept version and your file",
@@ -53,10 +54,8 @@ final class ScoreCommand extends Verb {
 
     @Parameters(
             paramLabel = "NODE",
-            description =
-                    "A .java file, a program, a kept version's name, a design, or a stage's solution, such as 3c. A"
-                            + " stage before a file names that file's stage. Each is compared with the one before it."
-                            + " Stages alone are scored with all their variants. Default: all stages.")
+            description = "The nodes to measure, named as for check. Each is compared with the one before it. If"
+                    + " you name only stages, all their designs are measured. Default: all stages.")
     private List<String> typedWords = List.of();
 
     @Option(
@@ -85,27 +84,27 @@ final class ScoreCommand extends Verb {
     @Option(
             names = "--workspace",
             paramLabel = "DIR",
-            description = "The workspace. Default: the one around the working directory, or workshop/.")
+            description = "The folder with your exercises. Default: the one that you are in, or workshop/.")
     private Path workspaceFolder;
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "Seeds per run. Default: 3, or " + FULL_SEEDS + " for whole stages without --quick."
-                    + " By default, ladders, partitions and close comparisons get more.")
+            description = "How many seeds to measure each node with. Default: 3, and more if a comparison is close."
+                    + " Without --quick, all designs of a stage get " + FULL_SEEDS + ".")
     private Integer givenSeeds;
 
     @Option(
             names = "--fault-seeds",
             paramLabel = "N",
-            description = "Seeds per fault, at full size unless --quick is given. Default: 10. Runs of over 10,000"
-                    + " operations use a fifth as many.")
+            description = "How many seeds to test each fault with. Default: 10. Runs of over 10,000 operations use"
+                    + " a fifth as many.")
     private Integer givenFaultSeeds;
 
     @Option(
             names = "--quick",
-            description = "Under faults, give large runs fewer seeds and operations, and skip nodes that fail without"
-                    + " faults. This is the method of the chapters, and the default except for whole stages.")
+            description = "Test faults with fewer and smaller runs, as the chapters do. This is the default unless"
+                    + " you name only stages.")
     private boolean quick;
 
     @Option(names = "--processes", description = "Run the nodes as real processes in real time, without faults.")

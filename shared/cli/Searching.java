@@ -23,9 +23,7 @@ final class Searching {
 
     @Option(
             names = "--search",
-            description =
-                    "Explore the possible orders of events in small runs systematically, instead of sampling seeds."
-                            + " With it, --seed selects other client operations.")
+            description = "Try the possible orders of the messages in tiny runs one by one, instead of at random.")
     private boolean search;
 
     @Option(
@@ -35,7 +33,10 @@ final class Searching {
                     + " runs, which gives the same result on every machine.")
     private Double seconds;
 
-    @Option(names = "--schedule", paramLabel = "NAME", description = "With --seed: replay the run that --search found.")
+    @Option(
+            names = "--schedule",
+            paramLabel = "NAME",
+            description = "Replay a failure that --search found. Copy the name and the --seed from its Replay line.")
     private String schedule;
 
     boolean isAsked() {

@@ -13,11 +13,8 @@ final class SeedOptions {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description =
-                    "Number of seeds to run, from 1 up. Skips seeds in which --nemesis partition would separate no"
-                            + " nodes. Default: up to 20, stopping at the first that fails; with processes as many as"
-                            + " --jobs; 1 for stage 7. With fewer, the other kinds of run are left out. Otherwise a"
-                            + " small run that fails ends the check.")
+            description = "Repeat the stage's main run with this many seeds. Default: up to 20, or as many as"
+                    + " --jobs with processes, or 1 for stage 7.")
     private Integer seedCount;
 
     @Option(
@@ -29,9 +26,7 @@ final class SeedOptions {
     @Option(
             names = "--seed",
             paramLabel = "K",
-            description =
-                    "Run only this seed. With the same options, it always gives the same simulated run. To repeat a"
-                            + " failure, copy its whole Replay line.")
+            description = "Make only the run with this seed, the number that determines all its random choices.")
     private Long seed;
 
     /** @throws UserError if the options contradict each other or are out of range */

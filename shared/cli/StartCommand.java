@@ -47,7 +47,8 @@ final class StartCommand extends Verb {
     @Option(
             names = "--assignment",
             paramLabel = "FILE",
-            description = "Follow the exercises in this file from now on. Give it again when it has been corrected.")
+            description = "Follow the list of exercises in this file, such as your instructor's. If the file"
+                    + " changes, run the command again.")
     private Path assignment;
 
     @Override

@@ -8,12 +8,11 @@ import picocli.CommandLine.Option;
 final class StrictnessOptions {
     @Option(
             names = "--strict",
-            description = "Without a stage's task: also fail a run for a probable bug, which is otherwise a note.")
+            description = "If no stage is named: also fail a run for a probable bug, such as nodes that end with"
+                    + " different values.")
     private boolean strict;
 
-    @Option(
-            names = "--official",
-            description = "Give Maelstrom's verdict: a violation that Maelstrom accepts is only a note.")
+    @Option(names = "--official", description = "Do not fail a run for a violation that Maelstrom would accept.")
     private boolean official;
 
     Strictness level() {

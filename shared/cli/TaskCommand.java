@@ -28,8 +28,7 @@ final class TaskCommand extends Verb {
 
     @Option(
             names = "--carry-forward",
-            description = "Use your code from the stage that this one builds on. It replaces the untouched starter,"
-                    + " or in stages 8 and 9 the solution that the starter extends.")
+            description = "Begin this exercise with your own code from the previous stage, in place of ours.")
     private boolean carryForward;
 
     @Override

@@ -42,8 +42,8 @@ final class WatchCommand extends Verb {
     @Parameters(
             arity = "0..*",
             paramLabel = "DIR",
-            description = "The workspace. Default: the one around the working directory, or workshop/."
-                    + " Or name an exercise, such as 9b, to open it.")
+            description = "The folder with your exercises, or an exercise to open, such as 9b. Default: the folder"
+                    + " that you are in, or workshop/.")
     private List<String> words = List.of();
 
     @Option(
@@ -57,9 +57,8 @@ final class WatchCommand extends Verb {
     @Option(
             names = "--build",
             paramLabel = "COMMAND",
-            description =
-                    "With --bin: a shell command that builds the program. In it and in --bin, {stage} stands for the"
-                            + " current stage, such as 3c.")
+            description = "With --bin: a shell command that builds the program. In this command and in --bin,"
+                    + " {stage} is replaced by the current stage, such as 3c.")
     private String buildCommand;
 
     @Option(

@@ -1,6 +1,7 @@
 package cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
@@ -195,13 +196,17 @@ final class CheckTest {
     }
 
     @Test
-    void helpListsTheOptions() {
+    void helpShowsTheUsualOptionsAndNamesTheReferenceForTheRest() throws IOException {
         var help = Check.run("check", "--help");
         help.passes();
+        assertContains(help.out(), "--faults=", "--bin=", "docs/commands.adoc");
+        assertFalse(help.out().contains("--log-net-send"), help.out());
+
+        String reference = Files.readString(Path.of("docs/commands.adoc"));
         var command = Bench.commandLine(List.of()).getSubcommands().get("check");
         for (var option : command.getCommandSpec().options()) {
-            String row = " {2}(-\\w,| {3}) " + option.longestName() + "([= ].*)?";
-            assertTrue(option.hidden() || help.out().lines().anyMatch(line -> line.matches(row)), option::longestName);
+            boolean isListed = reference.contains(option.longestName());
+            assertTrue(option.hidden() || option.versionHelp() || isListed, option::longestName);
         }
     }
 

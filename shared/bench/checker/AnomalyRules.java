@@ -17,7 +17,7 @@ public final class AnomalyRules {
         never-read: After a value is acknowledged, a read must succeed, to show that the value survived.
         too many messages: The nodes must stay within the limit on messages per operation.
         too slow: Values must become readable on every node within the limit on latency.
-        missed limit: Each figure must stay within the limit that the assignment or the command sets.
+        missed limit: Each measured figure must stay within the limit that the assignment or the command sets.
         wrong final read: A final read must return the sum of the adds that took effect.
         impossible read: A read must return a sum of adds that clients have made.
         aborted add: An add that was reported as failed must not be counted.
@@ -30,7 +30,7 @@ public final class AnomalyRules {
         nonmonotonic-poll: Each poll of a client must continue after the offsets of its previous one.
         int-nonmonotonic-poll: The offsets in a poll's reply must increase.
         nonmonotonic-send: A client's later send to a log must get a higher offset.
-        only-empty-polls: If a poll lists a key, some poll must return a message for that key.
+        only-empty-polls: A poll's reply should leave out a log for which it has no messages.
         committed-offset-backwards: A committed offset must not disappear or move backwards.
         committed-offset-beyond-end: A committed offset must not lie beyond the end of its log.
         committed-offset-phantom: A node may list only offsets that a client has committed.
@@ -50,24 +50,24 @@ public final class AnomalyRules {
         transactions count in the order in which it made them.
         G0-realtime: The writes of transactions must take effect in the same order on every key. A transaction that \
         finished before another began must come first.
-        cyclic-versions: The values of a key must follow each other in a single order.
+        cyclic-versions: All reads and writes of a key must agree on the order in which it got its values.
         G1b: Other transactions may see only the last value that a transaction writes to a key.
-        G1c: Transactions must not read or overwrite each other's writes in a cycle.
-        G1c-process: Transactions must not read or overwrite each other's writes in a cycle. Each client's \
-        transactions count in the order in which it made them.
+        G1c: Transactions must not see or overwrite each other in a circle, as when A saw B and B saw A.
+        G1c-process: Transactions must not see or overwrite each other in a circle, as when A saw B and B saw A. \
+        Each client's transactions count in the order in which it made them.
         G1c-realtime: A client must not read a write before it was made, or before a write that it depends on.
         dirty-update: A committed write must not build on the write of an aborted transaction.
         duplicate-elements: An append must take effect at most once.
         incompatible-order: All reads of a list must agree on the order of its elements.
-        G-single-item: A transaction must not miss the write of another that comes before it.
-        G-single-item-process: A transaction must not miss the write of another that comes before it. Each client's \
-        transactions count in the order in which it made them.
-        G-single-item-realtime: A transaction must not miss the write of another that comes before it. A transaction \
-        that finished before another began must come first.
-        G-nonadjacent-item: All transactions must read from snapshots of one sequence of commits.
-        G-nonadjacent-item-process: All transactions must read from snapshots of one sequence of commits. Each \
+        G-single-item: A transaction that depends on another must not miss any of that other's writes.
+        G-single-item-process: A transaction that depends on another must not miss any of that other's writes. Each \
         client's transactions count in the order in which it made them.
-        G-nonadjacent-item-realtime: All transactions must read from snapshots of one sequence of commits. A \
+        G-single-item-realtime: A transaction that depends on another must not miss any of that other's writes. A \
+        transaction that finished before another began must come first.
+        G-nonadjacent-item: All transactions must see the commits of others in the same order.
+        G-nonadjacent-item-process: All transactions must see the commits of others in the same order. Each client's \
+        transactions count in the order in which it made them.
+        G-nonadjacent-item-realtime: All transactions must see the commits of others in the same order. A \
         transaction that finished before another began must come first.
         G2-item: The result must equal that of running the transactions one at a time.
         G2-item-process: The result must equal that of running the transactions one at a time. Each client's \
@@ -84,26 +84,25 @@ public final class AnomalyRules {
         no leader: A majority of nodes that can reach each other must elect a leader.
         unstable leader: The nodes must keep their leader for as long as nothing fails.
         nonlinearizable: Each operation must appear to take effect at one instant between its request and its reply.
-        false error: An error that says something about a key's value must be true.
+        false error: An error such as "the key does not exist" must be true at some moment of the request.
         null read: A read of a missing key must be answered with error 20, not with null.
         broken rule: Each step of a node must follow the rules of its protocol.
-        no failover: A connected majority must serve requests while the other nodes are cut off, paused or down.
+        no failover: A majority of nodes that can reach each other must serve requests without the others.
         members not replaced: Once the faults are over, every change of members must succeed, and the new members \
         must serve.
         no catch-up: A new node must have the data before it becomes a member.
-        forbidden service: From stage 8 on, the nodes must not use Maelstrom's services.
+        forbidden service: From stage 8 on, the nodes must not use Maelstrom's key-value stores or other services.
         stranded shard: After the faults, every shard must serve its keys and be able to move.
         locked key: After the faults, no key may stay locked.
-        false move: A move may be confirmed only if its target group has served the shard.
-        needless abort: A transaction across shards must commit when nothing competes with it.
+        false move: A node may confirm a shard's move only once the new group has taken the shard over.
+        needless abort: A transaction across shards must commit if no other transaction uses its keys.
         leftover data: A group must delete a shard from its files once the shard has moved away.
-        node failure: A node must keep running, yield, keep its invariants, print only messages, and not flood the \
-        network.
+        node failure: A node must not exit, hang, break an assertion, flood the network, or print stray text.
         exception: Handlers and timers must not throw exceptions that nothing catches.
         never ok: Every type of request must succeed at least once.
         malformed answer: A reply must have the form that the protocol requires.
         malformed error: An error reply must have an integer code.
-        unavailable: The required share of requests must succeed, even during faults.
+        unavailable: The share of requests that the task requires must succeed, even during faults.
         mostly unanswered: At least half of the requests of each type must get a reply, without faults and at a \
         latency of up to 5 ms.
         unresponsive: A node must reply to requests while no fault is active.
@@ -111,8 +110,8 @@ public final class AnomalyRules {
         stray message: A client may receive only replies to its own requests.
         stray answer: A client may receive only replies to its own requests.
         second answer: A request may get only one reply.
-        late answer: A node must reply before its client has gone.
-        late request: A node must not pass on a request in the name of a client that has gone.
+        late answer: A node must reply before its client has given up waiting.
+        late request: A node must not forward a request under the name of a client that has given up waiting.
         unknown request: A node may send a store only the types of request that the store knows.
         not deterministic: The same seed must give the same run.
         """;

@@ -58,7 +58,7 @@ public final class Arguments {
     @Option(
             names = {"-w", "--workload"},
             paramLabel = "NAME",
-            description = "The workload that clients run: ${COMPLETION-CANDIDATES}.",
+            description = "The kind of requests that clients send: ${COMPLETION-CANDIDATES}.",
             completionCandidates = WorkloadNames.class)
     private String workload = "lin-kv";
 
@@ -80,7 +80,7 @@ public final class Arguments {
     @Option(
             names = "--latency-dist",
             paramLabel = "DIST",
-            description = "The latency distribution: ${COMPLETION-CANDIDATES}.",
+            description = "How the latency varies: ${COMPLETION-CANDIDATES}.",
             converter = LatencyDistName.class,
             completionCandidates = LatencyDistNames.class)
     private LatencyDist latencyDist = LatencyDist.CONSTANT;
@@ -96,15 +96,14 @@ public final class Arguments {
     @Option(
             names = "--nemesis",
             paramLabel = "FAULTS",
-            description =
-                    "Faults that come and go at the pace of --nemesis-interval, separated by commas: partition, as in"
-                            + " Maelstrom, kill, pause, or any other value of --faults.")
+            description = "Faults that start and stop in turn, as in Maelstrom: partition, kill, pause, or any"
+                    + " value of --faults.")
     private String nemesis = "";
 
     @Option(
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
-            description = "Mean duration of a fault of --nemesis, and of the time between two.")
+            description = "How long a fault of --nemesis lasts on average, and also the gap between two.")
     @Range(least = 0.001, most = 86_400)
     private double nemesisIntervalSeconds = 10;
 
@@ -112,18 +111,16 @@ public final class Arguments {
             names = "--faults",
             paramLabel = "FAULTS",
             split = ",",
-            description = "More faults to inject: `all` for every fault that the stage must survive, with power-loss"
-                    + " only from 8c on, or a comma-separated list from ${COMPLETION-CANDIDATES}. These partitions are"
-                    + " shorter than those of --nemesis, and replace them. Processes cannot have slow or clock."
-                    + " Stage 7 has its own list: kill, pause, kill-all, partition, reset, slow-disk, wipe,"
-                    + " damage.",
+            description = "Further faults: `all` for those that the stage must survive, or a list from"
+                    + " ${COMPLETION-CANDIDATES}. Stage 7 has kill, pause, kill-all, partition, reset,"
+                    + " slow-disk, wipe and damage.",
             completionCandidates = FaultNames.class)
     private List<String> faults = List.of();
 
     @Option(
             names = "--topology",
             paramLabel = "SHAPE",
-            description = "The topology suggested to broadcast nodes: ${COMPLETION-CANDIDATES}.",
+            description = "Which neighbours the judge suggests to each node in stage 3: ${COMPLETION-CANDIDATES}.",
             converter = TopologyName.class,
             completionCandidates = TopologyNames.class)
     private Topology topology = Topology.GRID;
@@ -149,9 +146,7 @@ public final class Arguments {
     @Option(
             names = DISK_QUOTA,
             paramLabel = "KIB",
-            description =
-                    "Fail the run if the files of one node hold more than this. The simulator checks every write. With"
-                            + " processes, the judge measures each data directory five times per second.")
+            description = "Fail the run if the files of one node hold more than this.")
     @Range(least = 1, most = 1_000_000)
     private Integer diskQuotaKib;
 
@@ -166,8 +161,8 @@ public final class Arguments {
     @Option(
             names = COMMIT_INTERVAL,
             paramLabel = "MILLIS",
-            description = "Clients of a log commit together at this interval, in a random order, instead of right"
-                    + " after each poll.")
+            description =
+                    "In stage 5: all clients commit their offsets at this interval, instead of after each" + " poll.")
     @Range(most = 1_000)
     private int commitIntervalMillis;
 
