@@ -30,7 +30,7 @@ public final class RunPictures {
             case "plot-over-time" -> overTime(recipe);
             default ->
                 throw new BrokenBook(List.of("page " + recipe.page() + ": there is no :" + recipe.name()
-                        + ":. Choose a kind of plot from the attributes in docs/carrying-on.adoc."));
+                        + ":. Choose a kind of plot from the attributes in docs/site/package-info.java."));
         };
     }
 

@@ -49,7 +49,6 @@ final class Dispatcher {
     }
 
     /** Runs the handler, which may await. An exception becomes an error reply, and undoes nothing. */
-    // tag::dispatch[]
     void dispatch(Message message, long arrivalNanos) {
         try {
             Record reply = call(handlerOf(message), message);
@@ -64,7 +63,6 @@ final class Dispatcher {
             replyTo(message, arrivalNanos, ErrorReply.ofBug(bug));
         }
     }
-    // end::dispatch[]
 
     private Handler<?> handlerOf(Message message) {
         Handler<?> handler = handlers.get(message.type());

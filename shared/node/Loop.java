@@ -160,7 +160,6 @@ public abstract class Loop {
         }
     }
 
-    // tag::lead[]
     private void lead(Member self) {
         try {
             while (!ending && !abandoned) { // once the loop is ending, no waiting task may resume
@@ -179,7 +178,6 @@ public abstract class Loop {
         }
         unwind(self);
     }
-    // end::lead[]
 
     /** A task that was stopped at an await has unwound to here, and is over. */
     private static void run(Runnable task) {
@@ -287,7 +285,6 @@ public abstract class Loop {
             }
         }
 
-        // tag::park[]
         private void park() {
             if (ending) throw end();
             if (waiter != null) throw new IllegalStateException("another task is already waiting for this result");
@@ -299,6 +296,5 @@ public abstract class Loop {
             waiter.park();
             resumes();
         }
-        // end::park[]
     }
 }

@@ -117,7 +117,6 @@ public abstract class Node {
      * @throws RpcError the receiver's error, or {@link RpcError#TIMEOUT}. After a timeout, the request may have been
      *     carried out, or may still be.
      */
-    // tag::rpc[]
     public final <M extends Record & Request<R>, R extends Record> R rpc(String dest, M request, Duration timeout) {
         context.awaitInitialisation();
         Class<R> replyType = MessageTypes.replyOf(request.getClass());
@@ -126,7 +125,6 @@ public abstract class Node {
             return requests.readReply(dest, reply, replyType, this::read);
         });
     }
-    // end::rpc[]
 
     /**
      * Repeats {@code attempt} until it returns, and awaits a pause of up to two seconds after each failure. It also
@@ -266,7 +264,6 @@ public abstract class Node {
      * Handles a message that arrived at {@code arrivalNanos} of the loop's time. Call it as a task of the driver's
      * loop, as the handler may await.
      */
-    // tag::receive[]
     public final void receive(Message message, long arrivalNanos) {
         if (message.body().hasNonNull("in_reply_to")) {
             requests.receiveReply(message, arrivalNanos);
@@ -274,7 +271,6 @@ public abstract class Node {
             dispatcher.dispatch(message, arrivalNanos);
         }
     }
-    // end::receive[]
 
     /** Gives an id and peers to a node that gets no {@code init} message, such as a test's client. */
     protected final void initialise(String id, List<String> nodes) {

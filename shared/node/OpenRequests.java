@@ -36,7 +36,6 @@ final class OpenRequests {
     }
 
     /** Sends a request, and awaits the body of its reply. Throws an {@link RpcError} if the timeout comes first. */
-    // tag::send[]
     ObjectNode sendAndAwait(String dest, Record request, Duration timeout) {
         long msgId = nextId++;
         Loop.Await<ObjectNode> reply = context.promise();
@@ -47,9 +46,7 @@ final class OpenRequests {
         context.driver().send(new Message(context.id(), dest, Bodies.ofRequest(request, msgId, context)));
         return reply.get(); // Other tasks run until receiveReply() or timeOut() settles the promise.
     }
-    // end::send[]
 
-    // tag::settle[]
     void receiveReply(Message message, long arrivalNanos) {
         Long msgId = message.inReplyTo();
         OpenRequest request = byId.get(msgId);
@@ -70,7 +67,6 @@ final class OpenRequests {
         request.reply().fail(new RpcError(RpcError.TIMEOUT, text));
         context.driver().after(KEPT_AFTER_TIMEOUT, () -> byId.remove(msgId));
     }
-    // end::settle[]
 
     /** Returns a reply's record. Throws an {@link RpcError} if the reply is an error, or does not fit the record. */
     <R> R readReply(String sender, ObjectNode body, Class<R> type, BiFunction<ObjectNode, Class<R>, R> reader) {

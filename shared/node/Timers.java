@@ -63,7 +63,6 @@ final class Timers {
         end.get();
     }
 
-    // tag::retry[]
     <T> T retry(Supplier<T> attempt) {
         long pauseNanos = FIRST_PAUSE.toNanos();
         while (true) {
@@ -79,5 +78,4 @@ final class Timers {
             pauseNanos = Math.min(2 * pauseNanos, LONGEST_PAUSE.toNanos());
         }
     }
-    // end::retry[]
 }

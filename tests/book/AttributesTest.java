@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import site.Page;
 
-/** The maintainers' manual lists every attribute with which a page instructs the book. */
+/** The site builder's package comment lists every attribute with which a page instructs the book. */
 class AttributesTest {
-    private static final Path MANUAL = Path.of("docs/carrying-on.adoc");
-    private static final Pattern LISTED = Pattern.compile("`:([\\w-]+):`");
+    private static final Path MANUAL = Path.of("docs/site/package-info.java");
+    private static final Pattern LISTED = Pattern.compile("\\{@code :([\\w-]+):}");
     private static final Pattern DEFINITION = Pattern.compile("(?m)^:([\\w-]+):(.*)$");
     private static final Pattern GENERATED = Pattern.compile("(?ms)^// book:begin.*?^// book:end");
     private static final Set<String> OF_ASCIIDOC = Set.of("leveloffset");

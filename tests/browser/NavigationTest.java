@@ -33,6 +33,8 @@ class NavigationTest {
             entry("3c", "3c.html"),
             entry("linearizable", "glossary.html#linearizable"),
             entry("invariant", "glossary.html#invariant"),
+            entry("utilization", "glossary.html#utilisation"),
+            entry("thundering herd", "glossary.html#cache-stampede"),
             entry("crdts", "glossary.html#crdt"),
             entry("lin-kv", "glossary.html#services"),
             entry("lost updates", "consistency-models.html#lost-update"),
