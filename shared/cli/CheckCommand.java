@@ -130,6 +130,9 @@ final class CheckCommand extends Verb {
             for (CheckRequest request : requests) {
                 checked.add(searching.isAsked() ? printer.search(request, searching.time()) : check(request, printer));
                 files.update(checked);
+                if (processes.program().isEmpty() && !isBroker()) {
+                    printer.printIfNoMark(request.target());
+                }
             }
             if (!searching.isAsked()) {
                 printer.printOmissions(checked);

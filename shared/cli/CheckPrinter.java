@@ -126,6 +126,10 @@ final class CheckPrinter {
         GoalNote.of(result).forEach(line -> print("    " + line));
     }
 
+    void printIfNoMark(Target target) throws SourceProblem {
+        MarkNote.of(target).forEach(line -> print("    " + line));
+    }
+
     /** Prints what the passing checks left out, each note once. A note for only some of the rows names those rows. */
     void printOmissions(List<Checked> checked) {
         var namesByNote = new LinkedHashMap<String, List<String>>();

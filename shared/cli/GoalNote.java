@@ -18,14 +18,15 @@ import workshop.ExerciseSource;
 import workshop.Workspace;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
+import workshop.sandbox.Sandbox;
 
 /** What {@code check} says below a pass that misses the goal of its exercise. */
 final class GoalNote {
     private GoalNote() {}
 
-    /** Returns the lines to print, which are usually none. */
+    /** Returns the lines to print, which are usually none. A sandbox hides the exercises, and so their goals. */
     static List<String> of(CheckResult result) {
-        if (result.verdict() != Verdict.PASS || !canMissGoal(result.request())) {
+        if (result.verdict() != Verdict.PASS || Sandbox.isInside() || !canMissGoal(result.request())) {
             return List.of();
         }
         try {
@@ -54,7 +55,7 @@ final class GoalNote {
     }
 
     /** A workspace's file is named for its exercise. Any other node solves the exercise of its stage. */
-    private static Optional<Exercise> exerciseOf(Target target, Catalog catalog) {
+    static Optional<Exercise> exerciseOf(Target target, Catalog catalog) {
         String stage = target.stage().orElseThrow().id();
         return catalog.all().stream()
                 .filter(exercise -> exercise.stage().id().equals(stage))

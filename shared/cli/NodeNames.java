@@ -18,7 +18,7 @@ import workshop.Design;
 import workshop.KeptVersion;
 import workshop.Workspace;
 import workshop.exercise.Catalog;
-import workshop.judge.Sandbox;
+import workshop.sandbox.Sandbox;
 
 /**
  * Turns the words of a command line into nodes, for every verb. A word is a stage ({@code 3c}, for its solution), a

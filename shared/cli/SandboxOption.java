@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import workshop.judge.Sandbox;
+import workshop.sandbox.Sandbox;
 
 /** The option of {@code check} that runs the rest of its command line in the sandbox of a grading. */
 final class SandboxOption {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -135,6 +136,13 @@ public final class Workspace {
 
     static boolean hasAssignment(Path folder) {
         return Files.exists(folder.resolve(ASSIGNMENT));
+    }
+
+    /** Finds the folder of the workspace that holds {@code file}, if that workspace has an assignment. */
+    public static Optional<Path> withAssignmentAround(Path file) {
+        return Stream.iterate(file.toAbsolutePath().normalize().getParent(), Objects::nonNull, Path::getParent)
+                .filter(Workspace::hasAssignment)
+                .findFirst();
     }
 
     /** Returns the catalog of the folder's assignment, or the course's if it has none. */

@@ -19,7 +19,7 @@ final class ScriptedNode {
     static Nodes with(String members) throws SourceProblem {
         String text = """
             import java.time.*; import java.util.*; import java.util.function.*; import java.util.stream.*;
-            import java.util.concurrent.*; import java.util.concurrent.locks.*;
+            import java.util.concurrent.*; import java.util.concurrent.locks.*; import java.util.logging.*;
             import java.security.SecureRandom; import java.util.random.RandomGenerator;
             import node.Node; import node.Request; import node.Json; import java.util.concurrent.atomic.*;
             class A extends Node {

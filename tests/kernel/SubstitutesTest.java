@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import bench.run.Outcome;
 import bench.source.Nodes;
 import bench.source.SourceProblem;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
 import node.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import sim.Cluster;
 import sim.Simulator;
 
-/** In the simulator, the JDK's clocks and randomness are the node's own. */
+/** In the simulator, the JDK's clocks, randomness and loggers are the node's own. */
 class SubstitutesTest {
     private static final String TWO_NODES = "--node-count 2";
 
@@ -110,5 +113,52 @@ class SubstitutesTest {
             assertEquals(List.of(), nodes.hazards());
             assertEquals(List.of("n0: [2025-12-31T23:00:02Z]", "n0: PT2S"), cluster.log());
         }
+    }
+
+    /** On a shared logger, each handler would also receive the other node's line, and the second run both of the first. */
+    @Test
+    void aHandlerReceivesOnlyWhatItsOwnNodeLogs() throws SourceProblem {
+        Nodes nodes = ScriptedNode.with("""
+            static final Logger LOG = Logger.getLogger("raft.log");
+            final Function<String, Logger> find = Logger::getLogger;
+            {
+                LOG.setLevel(Level.FINE);
+                find.apply("").addHandler(new StreamHandler() {
+                    @Override
+                    public void publish(LogRecord record) {
+                        log(id() + " received " + record.getMessage());
+                    }
+                });
+                whenInitialised(() -> {
+                    find.apply("raft.log.disk").fine(id());
+                    find.apply("raft").fine("below the root's level");
+                });
+            }
+            """);
+
+        for (long seed = 1; seed <= 2; seed++) {
+            assertEquals(
+                    List.of("n0 received n0", "n1 received n1"),
+                    logged(nodes, seed).stream().sorted().toList());
+        }
+        assertEquals(List.of(), nodes.hazards());
+    }
+
+    @Test
+    void noWayToFindALoggerLeadsToThoseOfTheJvm() throws SourceProblem {
+        Nodes nodes = ScriptedNode.with("""
+            void handle() {
+                var root = LogManager.getLogManager().getLogger("");
+                log("" + Stream.of(Logger.getLogger("a"), Logger.getLogger("b", null),
+                        Logger.getGlobal(), Logger.getAnonymousLogger(),
+                        Logger.getAnonymousLogger(null))
+                    .filter(logger -> logger.getParent() != root).count());
+            }
+            """);
+        long factories = Stream.of(Logger.class.getMethods())
+                .filter(method -> Modifier.isStatic(method.getModifiers()))
+                .count();
+
+        assertEquals(Set.of(String.valueOf(factories)), Set.copyOf(logged(nodes, 1)));
     }
 }

@@ -22,12 +22,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the code that a simulated node runs in place of a JDK method that reads a clock, draws a random number or may
- * block. To cover another method, add a substitute with {@link Replaces} to one of the classes listed here.
+ * Finds the code that a simulated node runs in place of a JDK method that reads a clock, draws a random number, finds a
+ * logger or may block. To cover another method, add a substitute with {@link Replaces} to one of the classes listed
+ * here.
  */
 final class Substitutes {
     private static final Map<Signature, List<Method>> BY_ORIGINAL = Stream.of(
-                    SimulatedClocks.class, SimulatedRandomness.class, SimulatedLocks.class, BlockingCalls.class)
+                    SimulatedClocks.class,
+                    SimulatedRandomness.class,
+                    SimulatedLocks.class,
+                    SimulatedLoggers.class,
+                    BlockingCalls.class)
             .flatMap(type -> Stream.of(type.getDeclaredMethods()))
             .filter(method -> method.isAnnotationPresent(Replaces.class))
             .collect(Collectors.groupingBy(Substitutes::originalOf));

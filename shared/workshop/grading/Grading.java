@@ -40,7 +40,7 @@ import workshop.exercise.Exercise;
 import workshop.grading.Downloads.HandIn;
 import workshop.grading.LearnerGrader.Worker;
 import workshop.judge.Isolation;
-import workshop.judge.Sandbox;
+import workshop.sandbox.Sandbox;
 
 /** Grades a class. All files are copied before any code runs, so a row depends only on its own submission. */
 public final class Grading {

@@ -13,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
+import workshop.sandbox.ShortLines;
 
 /**
  * One end of the socket that carries the {@link WorkerProtocol}, as one line of JSON per message. A pipe

@@ -29,7 +29,6 @@ import bench.run.Simulation;
 import bench.run.Stage;
 import bench.run.Trial;
 import bench.run.Verdict;
-import bench.source.Compilation;
 import bench.source.NodeSource;
 import bench.source.OwnThreads;
 import bench.source.SourceProblem;
@@ -43,6 +42,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import workshop.exercise.Exercise;
+import workshop.sandbox.ClassFileAudit;
+import workshop.sandbox.GradingWarning;
 
 /**
  * Judges one version of an exercise in this JVM, and keeps the result for an explanation, a report or a test. To judge
@@ -86,11 +87,14 @@ public final class ExerciseCheck {
         listener.accept(new JudgeEvent.Progressed(Step.COMPILE, 0, 1));
         try {
             threads = OwnThreads.in(source);
-            List<String> forbidden = submission.isHandedIn() ? forbiddenUses(target, submission) : List.of();
+            List<String> forbidden = submission.isHandedIn()
+                    ? ClassFileAudit.forbiddenUses(source, target.trials(submission.options()))
+                    : List.of();
             if (!forbidden.isEmpty()) {
                 String uses = forbidden.stream().limit(FORBIDDEN_USES_SHOWN).collect(Collectors.joining(", "));
                 return new Judgement.Aborted(uses, Judgement.Aborted.Cause.FORBIDDEN_USE);
             }
+            warnIfAssigned(target, submission);
             threads.ifPresent(found -> listener.accept(new JudgeEvent.RunsAsProcesses(found.note())));
             Subject built = threads.isPresent() ? buildExecutable(target, submission) : load(target, source);
             Subject subject = built.withJBangNote(source, false);
@@ -108,11 +112,16 @@ public final class ExerciseCheck {
         }
     }
 
-    private List<String> forbiddenUses(Target target, Submission submission) throws SourceProblem {
-        boolean hasPeers = target.trials(submission.options()).stream()
-                .anyMatch(trial -> trial.options().nodeCount() > 1);
-        return ClassFileAudit.forbiddenUses(
-                Compilation.of(submission.source()), FileAccess.of(hasPeers, threads.isPresent()));
+    private void warnIfAssigned(Target target, Submission submission) throws SourceProblem {
+        if (submission.assignedIn().isEmpty()) {
+            return;
+        }
+        Path workspace = Path.of(submission.assignedIn().get());
+        List<String> warning =
+                GradingWarning.about(submission.source(), target.trials(submission.options()), workspace);
+        if (!warning.isEmpty()) {
+            listener.accept(new JudgeEvent.WouldGetNoMark(warning));
+        }
     }
 
     private Subject load(Target target, NodeSource source) throws SourceProblem {

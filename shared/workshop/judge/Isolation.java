@@ -3,6 +3,8 @@ package workshop.judge;
 import bench.process.TrialStart;
 import bench.support.UserError;
 import java.util.List;
+import workshop.sandbox.LimitedJvm;
+import workshop.sandbox.Sandbox;
 
 /** What a worker process, and the node in it, can reach. */
 public enum Isolation {
@@ -18,7 +20,7 @@ public enum Isolation {
      * @throws UserError if the sandbox cannot start
      */
     public void requireStartable() {
-        List<String> java = WorkerProcess.command(JudgeWorker.class);
+        List<String> java = LimitedJvm.command(JudgeWorker.class);
         switch (this) {
             case NONE -> TrialStart.require(java.subList(1, java.size()));
             case SANDBOX -> Sandbox.requireStartable();

@@ -10,6 +10,9 @@ public sealed interface JudgeEvent {
     /** A step has begun, or has finished another of its runs. */
     record Progressed(Step step, int runsDone, int runs) implements JudgeEvent {}
 
+    /** The node's workspace has an assignment, and grading would refuse the node. The lines say why. */
+    record WouldGetNoMark(List<String> lines) implements JudgeEvent {}
+
     /** The Java node has threads of its own, so it runs as processes. The note says what that costs. */
     record RunsAsProcesses(String note) implements JudgeEvent {}
 

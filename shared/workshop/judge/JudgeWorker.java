@@ -13,6 +13,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import node.Json;
+import workshop.sandbox.Confinement;
+import workshop.sandbox.Sandbox;
 
 /** The process in which a {@link WarmJudge} runs learners' code. It exits when its connection ends. */
 public final class JudgeWorker {

@@ -3,6 +3,7 @@ package workshop.judge;
 import bench.source.NodeSource;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import score.Limit;
 import workshop.exercise.Exercise;
 
@@ -13,7 +14,8 @@ import workshop.exercise.Exercise;
  * @param options options of {@code check} to add to those runs
  * @param file the path that messages show, and that {@code //SOURCES} lines are relative to
  * @param isGraded whether the judge gives it more time. Its runs are the same.
- * @param isHandedIn whether the node must keep to the {@link AllowList}
+ * @param isHandedIn whether the node must keep to the sandbox's allow-list
+ * @param assignedIn the workspace, if it has an assignment. The judge then warns of what grading would refuse.
  * @param firstSeed where the seeds of the official and stress runs begin
  */
 public record Submission(
@@ -24,9 +26,10 @@ public record Submission(
         String text,
         boolean isGraded,
         boolean isHandedIn,
+        Optional<String> assignedIn,
         long firstSeed) {
     public Submission(String stage, List<String> options, String file, String text) {
-        this(stage, options, List.of(), file, text, false, false, 1);
+        this(stage, options, List.of(), file, text, false, false, Optional.empty(), 1);
     }
 
     public static Submission of(Exercise exercise, NodeSource source) {
@@ -38,23 +41,29 @@ public record Submission(
                 source.text(),
                 false,
                 false,
+                Optional.empty(),
                 1);
     }
 
     public Submission graded() {
-        return new Submission(stage, options, limits, file, text, true, isHandedIn, firstSeed);
+        return new Submission(stage, options, limits, file, text, true, isHandedIn, assignedIn, firstSeed);
     }
 
     public Submission handedIn() {
-        return new Submission(stage, options, limits, file, text, isGraded, true, firstSeed);
+        return new Submission(stage, options, limits, file, text, isGraded, true, assignedIn, firstSeed);
+    }
+
+    public Submission assignedIn(Path workspace) {
+        Optional<String> folder = Optional.of(workspace.toString());
+        return new Submission(stage, options, limits, file, text, isGraded, isHandedIn, folder, firstSeed);
     }
 
     public Submission fromSeed(long seed) {
-        return new Submission(stage, options, limits, file, text, isGraded, isHandedIn, seed);
+        return new Submission(stage, options, limits, file, text, isGraded, isHandedIn, assignedIn, seed);
     }
 
     public Submission withoutLimits() {
-        return new Submission(stage, options, List.of(), file, text, isGraded, isHandedIn, firstSeed);
+        return new Submission(stage, options, List.of(), file, text, isGraded, isHandedIn, assignedIn, firstSeed);
     }
 
     NodeSource source() {

@@ -95,7 +95,7 @@ public final class WarmJudge implements AutoCloseable {
             switch (event) {
                 case JudgeEvent.Progressed progressed -> isCompiling = progressed.step() == Step.COMPILE;
                 case JudgeEvent.RunsAsProcesses _ -> isCompiling = true; // Building the executable comes next.
-                case JudgeEvent.Rechecked _ -> {}
+                case JudgeEvent.WouldGetNoMark _, JudgeEvent.Rechecked _ -> {}
                 case JudgeEvent.Judged(Judgement judgement) -> {
                     owesVerdict = false;
                     owesExplanation = request.explains() && judgement instanceof Judgement.Failed;

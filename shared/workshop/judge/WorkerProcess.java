@@ -1,10 +1,7 @@
 package workshop.judge;
 
 import bench.process.Children;
-import bench.process.JvmCommand;
-import bench.process.NodeHeap;
 import bench.process.Platform;
-import bench.support.Repository;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -16,13 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import sim.engine.OwnName;
+import workshop.sandbox.LimitedJvm;
+import workshop.sandbox.Sandbox;
+import workshop.sandbox.ShortLines;
 
 /** A running {@link JudgeWorker}, as its parent sees it. */
 final class WorkerProcess {
-    /** Enough for every stage, and small enough that a leaking node fills it before the machine swaps. */
-    private static final long DEFAULT_MAX_HEAP_BYTES = 2L << 30;
-
     private static final int MAX_OUTPUT_LINE_BYTES = 1_000;
 
     /** A process that the worker left behind may keep its output open. */
@@ -66,7 +62,7 @@ final class WorkerProcess {
 
     private static ProcessBuilder builder(Path directory, Isolation isolation, Rendezvous rendezvous)
             throws IOException {
-        var java = new ArrayList<>(command(JudgeWorker.class));
+        var java = new ArrayList<>(LimitedJvm.command(JudgeWorker.class));
         java.addAll(rendezvous.arguments());
         if (isolation == Isolation.NONE) {
             return new ProcessBuilder(java).directory(directory.toAbsolutePath().toFile());
@@ -77,17 +73,6 @@ final class WorkerProcess {
                     directory,
                     Stream.concat(submission, rendezvous.file().stream()).toList());
         }
-    }
-
-    /** Returns the command line for a JVM with a worker's limits. */
-    static List<String> command(Class<?> main) {
-        long maxHeapMegabytes =
-                Math.min(DEFAULT_MAX_HEAP_BYTES, Runtime.getRuntime().maxMemory()) >> 20;
-        // In another working directory, the worker might not find the course by itself.
-        String root = "-Dbench.root=" + Repository.root().toAbsolutePath();
-        return JvmCommand.likeThisOne(
-                main,
-                List.of("-Xmx" + maxHeapMegabytes + "m", NodeHeap.option(maxHeapMegabytes), OwnName.OPTION, root));
     }
 
     private void readReplies(Listener listener) {

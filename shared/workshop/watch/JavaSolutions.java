@@ -75,7 +75,9 @@ public final class JavaSolutions implements Solutions {
         try {
             NodeSource source = workspace.read(exercise);
             watcher.follow(source);
-            latest = Optional.of(Submission.of(exercise, source));
+            Submission submission = Submission.of(exercise, source);
+            boolean hasAssignment = workspace.catalog().assignment().isPresent();
+            latest = Optional.of(hasAssignment ? submission.assignedIn(workspace.folder()) : submission);
             judge.submit(latest.get(), true, listener);
             return Fingerprint.of(source);
         } catch (IOException e) {

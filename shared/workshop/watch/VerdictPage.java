@@ -47,6 +47,14 @@ final class VerdictPage {
         return lines;
     }
 
+    /** Stands above the verdict, where a long explanation cannot push it off the screen. */
+    static List<Line> noMark(List<String> warning) {
+        var lines = new ArrayList<>(List.of(Line.failure(warning.getFirst())));
+        warning.stream().skip(1).map(Line::plain).forEach(lines::add);
+        lines.add(Line.BLANK);
+        return lines;
+    }
+
     private static List<Line> titled(String title, String text) {
         var lines = new ArrayList<>(List.of(Line.failure(title), Line.BLANK));
         lines.addAll(Line.allOf(text));

@@ -194,6 +194,7 @@ public final class WatchSession {
     private void onEvent(JudgeEvent event) {
         switch (event) {
             case JudgeEvent.Progressed progress -> showChecklist(checklist.after(progress));
+            case JudgeEvent.WouldGetNoMark(List<String> lines) -> screen.appendResult(VerdictPage.noMark(lines));
             case JudgeEvent.RunsAsProcesses(String note) -> {
                 attempt.markOwnThreads();
                 screen.appendResult(List.of(Line.plain(note), Line.BLANK));

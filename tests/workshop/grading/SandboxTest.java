@@ -131,6 +131,15 @@ class SandboxTest {
     }
 
     @Test
+    @FullRun
+    void aPassInTheSandboxDoesNotLookForTheHiddenExercises() throws IOException {
+        Sandboxes.require();
+        Files.writeString(node, EchoNodes.CORRECT);
+
+        Check.line("check --sandbox --seed 1", node).passes().omits("goal");
+    }
+
+    @Test
     void aCheckInTheSandboxCannotWriteAReport() {
         Check refused = Check.line("check --sandbox", node, "--report", temp.resolve("run.html"));
 

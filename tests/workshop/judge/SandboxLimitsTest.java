@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import testing.FullRun;
+import workshop.sandbox.Sandbox;
 
 /** What a JVM in the sandbox has. The nodes ask for their limits, and do not try to reach them. */
 @FullRun

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,13 +8,13 @@ import java.io.InputStream;
 import java.util.function.Consumer;
 
 /** Reads lines that a node can influence, in bounded memory. */
-final class ShortLines {
+public final class ShortLines {
     private static final int BUFFER_BYTES = 8 << 10;
 
     private ShortLines() {}
 
     /** Reads to the end of the stream, and gives the receiver the first {@code maxBytes} of each line. */
-    static void read(InputStream in, int maxBytes, Consumer<String> receiver) throws IOException {
+    public static void read(InputStream in, int maxBytes, Consumer<String> receiver) throws IOException {
         var line = new ByteArrayOutputStream();
         var buffer = new byte[BUFFER_BYTES];
         for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import bench.check.Target;
 import bench.process.Children;
@@ -72,7 +72,7 @@ public final class Sandbox {
     }
 
     /**
-     * Runs a main class in a sandbox, with this JVM's working directory and a worker's limits.
+     * Runs a main class in a sandbox, with this JVM's working directory and the limits of a {@link LimitedJvm}.
      *
      * @param files what it can read of the user's
      * @param output receives each line of its stdout and stderr
@@ -81,7 +81,7 @@ public final class Sandbox {
      */
     public static int run(Class<?> main, List<String> arguments, List<Path> files, Consumer<String> output) {
         requireStartable();
-        var java = new ArrayList<>(WorkerProcess.command(main));
+        var java = new ArrayList<>(LimitedJvm.command(main));
         java.addAll(arguments);
         try {
             Process process = Children.start(around(java, Path.of(""), files).redirectErrorStream(true));
@@ -98,7 +98,7 @@ public final class Sandbox {
     }
 
     /** Returns a builder for a {@code java} command line that works in {@code directory}, and can read {@code files}. */
-    static ProcessBuilder around(List<String> java, Path directory, List<Path> files) throws IOException {
+    public static ProcessBuilder around(List<String> java, Path directory, List<Path> files) throws IOException {
         List<Path> visible = Stream.of(
                         SYSTEM, JdkFiles.of(Path.of(System.getProperty("java.home"))), filesOfProgram(java), files)
                 .flatMap(List::stream)
@@ -138,14 +138,14 @@ public final class Sandbox {
      *
      * @throws UserError if it fails
      */
-    static void requireStartable() {
+    public static void requireStartable() {
         Platform.current().refusalOf("The sandbox for the learners' code").ifPresent(refusal -> {
             throw new UserError(
                     refusal + " If you trust all of that code, grade with --no-sandbox.", ExitCodes.UNAVAILABLE);
         });
         Children.Finished trial;
         try {
-            trial = Children.run(around(WorkerProcess.command(SandboxTrial.class), TEMPORARY, List.of())
+            trial = Children.run(around(LimitedJvm.command(SandboxTrial.class), TEMPORARY, List.of())
                     .redirectErrorStream(true));
         } catch (IOException e) {
             throw refusal(e.getMessage(), HOW_TO_INSTALL);

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
@@ -37,7 +37,7 @@ public final class Confinement {
     private Confinement() {}
 
     /** Call this at the start of the main method, before there are other threads. */
-    static void forbidLoadingByName() {
+    public static void forbidLoadingByName() {
         System.setProperty("java.util.concurrent.ForkJoinPool.common.threadFactory", CommonPoolThreads.class.getName());
         Thread.currentThread().setContextClassLoader(NO_CLASSES);
     }
@@ -47,7 +47,7 @@ public final class Confinement {
      * runs as a process, because the node can replace its own executable with any program.
      */
     @SuppressWarnings("restricted")
-    static void forbidTracing() {
+    public static void forbidTracing() {
         Linker linker = Linker.nativeLinker();
         MethodHandle prctl = linker.downcallHandle(
                 linker.defaultLookup().findOrThrow("prctl"),

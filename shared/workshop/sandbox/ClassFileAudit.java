@@ -1,5 +1,11 @@
-package workshop.judge;
+package workshop.sandbox;
 
+import bench.run.Trial;
+import bench.source.Compilation;
+import bench.source.NodeSource;
+import bench.source.OwnThreads;
+import bench.source.SourceProblem;
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -22,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,8 +36,13 @@ import java.util.stream.Stream;
  * Finds what a node's class files use beyond the {@link AllowList}. None of the node's code runs. The class files must
  * come from the judge's own compiler, whose bootstrap methods and dynamic constants are trusted.
  */
-final class ClassFileAudit {
+public final class ClassFileAudit {
     private static final Pattern TYPE_IN_DESCRIPTOR = Pattern.compile("L([\\w/$]+)[;<]");
+    private static final String SHARES_A_FILE = " (nodes could share a file)";
+
+    /** The superclasses that give {@code @JsonAutoDetect} no private member to open. */
+    private static final Set<String> PLAIN_SUPERCLASSES =
+            Set.of("java/lang/Object", "java/lang/Record", "java/lang/Enum");
 
     /** By internal name, such as {@code raft/Log$Entry}. */
     private final Map<String, ClassModel> own = new LinkedHashMap<>();
@@ -48,7 +60,18 @@ final class ClassFileAudit {
         }
     }
 
-    /** Returns phrases such as "Stage1.java:12 uses java.lang.Class.forName", or none if the node may be graded. */
+    /**
+     * Returns phrases such as "Stage1.java:12 uses java.lang.Class.forName", or none if the node may be graded.
+     *
+     * @param trials the exercise's runs, which decide whether the node has peers
+     * @throws SourceProblem if the node does not compile
+     */
+    public static List<String> forbiddenUses(NodeSource node, List<Trial> trials) throws SourceProblem {
+        boolean hasPeers = trials.stream().anyMatch(trial -> trial.options().nodeCount() > 1);
+        boolean runsAsProcesses = OwnThreads.in(node).isPresent();
+        return forbiddenUses(Compilation.of(node), FileAccess.of(hasPeers, runsAsProcesses));
+    }
+
     static List<String> forbiddenUses(Map<String, byte[]> classes, FileAccess files) {
         var audit = new ClassFileAudit(classes, files);
         audit.own.values().forEach(audit::checkMembers);
@@ -76,6 +99,31 @@ final class ClassFileAudit {
             method.code().ifPresent(code -> checkCode(code.elementList(), fileOf(type)));
         }
         checkInheritedImplementations(type);
+        checkAutoDetection(type);
+    }
+
+    /**
+     * A class inherits {@code @JsonAutoDetect} from its supertypes, and Jackson applies it to inherited fields too. On a
+     * subclass of {@code Node}, it would open the fields that lead to the simulator.
+     */
+    private void checkAutoDetection(ClassModel type) {
+        List<ClassModel> hierarchy =
+                Stream.concat(Stream.of(type), ownSupertypes(type)).toList();
+        if (hierarchy.stream().noneMatch(ClassFileAudit::hasAutoDetection)) {
+            return;
+        }
+        hierarchy.stream()
+                .flatMap(each -> each.superclass().stream())
+                .map(ClassEntry::asInternalName)
+                .filter(parent -> !own.containsKey(parent) && !PLAIN_SUPERCLASSES.contains(parent))
+                .forEach(parent ->
+                        places.putIfAbsent("uses @JsonAutoDetect on a subclass of " + dotted(parent), fileOf(type)));
+    }
+
+    private static boolean hasAutoDetection(ClassModel type) {
+        return type.findAttribute(Attributes.runtimeVisibleAnnotations()).stream()
+                .flatMap(attribute -> attribute.annotations().stream())
+                .anyMatch(annotation -> annotation.className().equalsString(JsonAutoDetect.class.descriptorString()));
     }
 
     private void checkCode(List<CodeElement> code, String file) {
@@ -164,7 +212,7 @@ final class ClassFileAudit {
                 || typesIn(descriptor).anyMatch(this::isForbiddenType)) {
             places.putIfAbsent(use, place);
         } else if (!files.allows(declarer.get(), name, descriptor)) {
-            places.putIfAbsent(use + " (nodes could share a file)", place);
+            places.putIfAbsent(use + SHARES_A_FILE, place);
         }
     }
 
@@ -188,8 +236,15 @@ final class ClassFileAudit {
                 case Utf8Entry text -> typesIn(text.stringValue());
                 default -> Stream.empty();
             };
-            named.filter(this::isForbiddenType)
-                    .forEach(name -> places.putIfAbsent("uses " + dotted(name), fileOf(type)));
+            named.forEach(name -> checkType(name, fileOf(type)));
+        }
+    }
+
+    private void checkType(String name, String place) {
+        if (isForbiddenType(name)) {
+            places.putIfAbsent("uses " + dotted(name), place);
+        } else if (!load(name).map(files::allows).orElse(true)) {
+            places.putIfAbsent("uses " + dotted(name) + SHARES_A_FILE, place);
         }
     }
 

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,9 +8,13 @@ import java.util.regex.Pattern;
  * The types and members that a handed-in node may use. A simulated node shares its JVM with the judge, so nothing here
  * may load a class, run native code, open another object's fields or change the JVM's global state.
  *
- * <p>Files and the standard streams are on the list, because the {@link Sandbox} and the {@link Connection} keep them
- * from the judge. {@link FileAccess} restricts files further for a node with peers. {@link ClassFileAudit} also refuses
- * every member whose signature has a type that is not listed.
+ * <p>Files and the standard streams are on the list, because the {@link Sandbox} hides the instructor's files, and a
+ * verdict travels over a socket. {@link FileAccess} restricts files further for a node with peers. {@link
+ * ClassFileAudit} also refuses every member whose signature has a type that is not listed.
+ *
+ * <p>Before you add a type, consider that Jackson can call its public constructors, getters and setters for a node, and
+ * can choose any constant of an enum, whichever members the rule names. Consider too whether two simulated nodes could
+ * reach the same mutable object through it, and so bypass the network.
  */
 final class AllowList {
     private static final String ALL = ".*";
@@ -34,7 +38,7 @@ final class AllowList {
             new Rule(
                     "java.lang",
                     "Class",
-                    "cast|desiredAssertionStatus|get(Canonical|Simple|Type)?Name|getEnumConstants|is[A-Z]\\w+|toString"),
+                    "cast|desiredAssertionStatus|get(Canonical|Package|Simple|Type)?Name|getEnumConstants|is[A-Z]\\w+|toString"),
             new Rule(
                     "java.lang",
                     "System",
@@ -43,7 +47,7 @@ final class AllowList {
             new Rule(
                     "java.lang",
                     "Runtime",
-                    "addShutdownHook|availableProcessors|exit|gc|getRuntime|halt|(free|max|total)Memory"),
+                    "addShutdownHook|availableProcessors|exit|gc|getRuntime|halt|(free|max|total)Memory|version"),
             new Rule(
                     "java.lang",
                     "Thread",
@@ -58,7 +62,7 @@ final class AllowList {
                         + "|String|(Abstract)?StringBuilder|StringBuffer|CharSequence|Appendable|Readable|IO"
                         + "|AutoCloseable|Cloneable|Comparable|Iterable|Runnable|StackTraceElement|System.Logger.*"
                         + "|Thread\\..*|(Inheritable)?ThreadLocal|ScopedValue.*|Deprecated|FunctionalInterface"
-                        + "|SafeVarargs",
+                        + "|SafeVarargs|Runtime.Version",
                     ALL),
             new Rule("java.lang.ref", "(Soft|Weak)?Reference", ALL),
             new Rule("java.util", "Locale|TimeZone", "(?!setDefault).*"),
@@ -69,14 +73,32 @@ final class AllowList {
                     ALL,
                     ALL),
             new Rule("java.nio.channels(.spi)?", "File\\w+.*|\\w*ByteChannel|\\w*InterruptibleChannel|Channels?", ALL),
+            // Each simulated node has loggers of its own: see SimulatedLoggers. The JVM's shared ones stay out of
+            // reach,
+            // behind LogManager, the field `global` and a subclass of Logger. The method logrb loads a class by name.
+            new Rule("java.util.logging", "Logger", "(?!<init>|global|logrb).*"),
+            // The JVM registers every new level, so Level.parse would hand one node's subclass to another.
+            new Rule("java.util.logging", "Level", "(?!<init>).*"),
+            // All nodes share the counter behind the sequence numbers.
+            new Rule("java.util.logging", "LogRecord", "(?!getSequenceNumber).*"),
             new Rule(
                     "java.util.logging",
-                    "Logger|Level",
-                    "[A-Z]+|get(Global|Logger)|isLoggable|setLevel|log|severe|warning|info|config|fine(r|st)?"),
+                    "(Console|File|Memory|Stream)?Handler|(Simple)?Formatter|ErrorManager|Filter",
+                    ALL),
+            // These hold or convert values, and connect to nothing. URL, which can, is not listed.
+            new Rule("java.sql", "Date|Time|Timestamp", ALL),
+            new Rule("java.net", "URI|URL(De|En)coder", ALL),
             new Rule("java.security", "MessageDigest|SecureRandom", ALL),
             new Rule("tools.jackson.core(.type)?", "JsonPointer|TreeNode|TypeReference", ALL),
             new Rule("tools.jackson.databind.node", ALL, ALL),
-            new Rule("tools.jackson.databind", "JsonNode|(Des|S)erializationFeature|PropertyNamingStrateg.*", ALL),
+            new Rule("tools.jackson.databind", "JsonNode|PropertyNamingStrateg.*", ALL),
+            // No feature makes a private member visible, or turns on class names in JSON. The builder's methods that do
+            // either, and those that add a module or a mix-in, are not listed.
+            new Rule(
+                    "tools.jackson.databind(.cfg)?",
+                    "(Deserialization|Serialization|Mapper|Datatype|DateTime|Enum|JsonNode)Feature",
+                    ALL),
+            new Rule("tools.jackson.core(.json)?", "(Json|Stream)(Read|Write)Feature", ALL),
             new Rule(
                     "tools.jackson.databind(.json|.cfg)?",
                     "Object(Mapper|Reader|Writer)|JsonMapper|JsonMapper.Builder|MapperBuilder",
@@ -84,17 +106,21 @@ final class AllowList {
                             + "|changeDefaultPropertyInclusion|create(Array|Object)Node|(missing|null)Node"
                             + "|get(Node|Type)Factory|reader(For((Array|List|Map)Of)?)?|readTree|readValue|treeToValue"
                             + "|valueToTree|writer(For|WithDefaultPrettyPrinter)?|writeValue(AsBytes|AsString)?"
-                            + "|forType|with(out|DefaultPrettyPrinter)?"),
+                            + "|forType|with(out)?(Features)?|withDefaultPrettyPrinter|isEnabled"
+                            + "|default(DateFormat|Locale|TimeZone)"),
             new Rule("tools.jackson.databind.type", "TypeFactory", "construct(Array|Collection|Map|Parametric)Type"),
             new Rule("tools.jackson.databind(.type)?", "(Java|Array|Collection|Map)Type", NONE),
             new Rule("tools.jackson.databind.annotation", "Json(Deserialize|Naming|Serialize)", NONE),
             new Rule("com.fasterxml.jackson.annotation", "JsonInclude\\.(Include|Value)", ALL),
             new Rule(
                     "com.fasterxml.jackson.annotation",
-                    "Json(Alias|AnyGetter|AnySetter|Creator|EnumDefaultValue|Format|Getter|Ignore|IgnoreProperties"
-                            + "|Include|IncludeProperties|Key|Property|PropertyOrder|RawValue|Setter|SubTypes|TypeInfo"
+                    "Json(Alias|AnyGetter|AnySetter|(Back|Managed)Reference|(Class|Property)Description|Creator"
+                            + "|EnumDefaultValue|Format|Getter|Ignore|IgnoreProperties|IgnoreType|Include"
+                            + "|IncludeProperties|Key|Property|PropertyOrder|RawValue|RootName|Setter|SubTypes|TypeInfo"
                             + "|TypeName|Unwrapped|Value)(\\..*)?|Nulls|OptBoolean",
                     NONE),
+            // ClassFileAudit refuses this on a class that inherits a library's private fields.
+            new Rule("com.fasterxml.jackson.annotation", "JsonAutoDetect(.Visibility)?", NONE),
             // The compiler names these for lambdas, records, switches and string concatenation.
             new Rule(
                     "java.lang.invoke",

@@ -1,6 +1,10 @@
-package workshop.judge;
+package workshop.sandbox;
 
+import java.io.FileInputStream;
+import java.io.FileReader;
+import java.util.logging.FileHandler;
 import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
 
 /** What a submission may do with files. All nodes of a cluster see the same ones, and could bypass the network. */
 enum FileAccess {
@@ -14,14 +18,16 @@ enum FileAccess {
     /** Matches the members that have to do with files, as {@code type.member} followed by the descriptor. */
     private static final Pattern ABOUT_FILES = Pattern.compile(
             "java[./](io[./](File(?!NotFound)|RandomAccessFile)|nio[./](file|channels)|util[./]zip[./]ZipFile)"
+                    + "|java[./]util[./]logging[./]FileHandler"
                     + "|^java\\.(io\\.Print(Writer|Stream)|util\\.Formatter)\\.<init>\\(Ljava/lang/String;");
 
     /** Those of them that a node needs to write a log. */
     private static final Pattern WRITES_A_LOG = Pattern.compile("java\\.io\\.(File(Writer|OutputStream|Descriptor)\\."
-        + "|Print(Writer|Stream)\\.<init>|File\\.(<init>|toPath|getParentFile|mkdirs|separator))"
-        + "|java\\.util\\.Formatter\\.|java\\.nio\\.file\\.(Paths\\.|Path\\.(of|resolve|getParent|toFile|toString|toAbsolutePath)"
-        + "|Files\\.(write|newBufferedWriter|newOutputStream|createDirectories|createTempFile)"
-        + "|StandardOpenOption\\.(APPEND|CREATE(?!_)|TRUNCATE_EXISTING|WRITE))");
+            + "|Print(Writer|Stream)\\.<init>|File\\.(<init>|toPath|getParentFile|mkdirs|separator))"
+            + "|java\\.util\\.(Formatter|logging\\.FileHandler)\\."
+            + "|java\\.nio\\.file\\.(Paths\\.|Path\\.(of|resolve|getParent|toFile|toString|toAbsolutePath)"
+            + "|Files\\.(write|newBufferedWriter|newOutputStream|createDirectories|createTempFile)"
+            + "|StandardOpenOption\\.(APPEND|CREATE(?!_)|TRUNCATE_EXISTING|WRITE))");
 
     /** Those of them that open nothing. */
     private static final Pattern USES_AN_OPEN_STREAM = Pattern.compile(
@@ -32,6 +38,16 @@ enum FileAccess {
             return ANY;
         }
         return runsAsProcesses ? STANDARD_STREAMS : WRITE_A_LOG;
+    }
+
+    /** Whether a node may name this type. Jackson can pass a string to its constructor, which then opens that file. */
+    boolean allows(Class<?> type) {
+        boolean reads = type == FileReader.class || type == FileInputStream.class || type == ZipFile.class;
+        return switch (this) {
+            case ANY -> true;
+            case WRITE_A_LOG -> !reads;
+            case STANDARD_STREAMS -> !reads && type != FileHandler.class;
+        };
     }
 
     boolean allows(Class<?> type, String member, String descriptor) {

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static testing.Texts.assertContains;
@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -107,6 +108,98 @@ class ClassFileAuditTest {
     }
 
     @Test
+    void loggingFeaturesAndPlainValuesAreAllowed() throws SourceProblem {
+        String node = """
+            import com.fasterxml.jackson.annotation.JsonAutoDetect;
+            import java.util.logging.*;
+            import tools.jackson.databind.MapperFeature;
+            import tools.jackson.databind.cfg.DateTimeFeature;
+            import tools.jackson.databind.json.JsonMapper;
+
+            class Stage1 extends node.Node {
+                @JsonAutoDetect(fieldVisibility = JsonAutoDetect.Visibility.ANY)
+                static class Item { private java.sql.Timestamp time = new java.sql.Timestamp(0); }
+
+                static class Link extends Item { private java.net.URI target = java.net.URI.create("node:n1"); }
+
+                void configure(Logger logger) {
+                    Handler handler = new ConsoleHandler();
+                    handler.setFormatter(new Formatter() {
+                        public String format(LogRecord record) { return record.getLevel() + formatMessage(record); }
+                    });
+                    logger.addHandler(handler);
+                    logger.setUseParentHandlers(false);
+                    Logger.getAnonymousLogger().entering(getClass().getPackageName(), "configure");
+                    JsonMapper.builder()
+                            .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+                            .enable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
+                            .enable(tools.jackson.core.json.JsonReadFeature.ALLOW_SINGLE_QUOTES);
+                }
+            }
+            """;
+
+        assertEquals(List.of(), audit(node));
+    }
+
+    @Test
+    void theLoggersThatAllNodesShareAreRefused() throws SourceProblem {
+        String node = """
+            import java.util.logging.*;
+            class Stage1 {
+                void reach(LogRecord record) throws Exception {
+                    LogManager.getLogManager();
+                    Logger.global.logrb(Level.INFO, "", "", "Bundle", "");
+                    record.getSequenceNumber();
+                    new SocketHandler();
+                }
+                static class Own extends Logger { Own() { super("", null); } }
+                static class Mine extends Level { Mine() { super("", 1); } }
+            }
+            """;
+
+        assertEquals(
+                List.of(
+                        "Stage1.java:4 uses java.util.logging.LogManager.getLogManager",
+                        "Stage1.java:5 uses java.util.logging.Logger.global",
+                        "Stage1.java:5 uses java.util.logging.Logger.logrb",
+                        "Stage1.java:6 uses java.util.logging.LogRecord.getSequenceNumber",
+                        "Stage1.java:7 uses new java.util.logging.SocketHandler",
+                        "Stage1.java:10 uses new java.util.logging.Level",
+                        "Stage1.java:9 uses new java.util.logging.Logger"),
+                audit(node));
+    }
+
+    @Test
+    void noClassMayOpenThePrivateFieldsThatItInheritsFromALibrary() throws SourceProblem {
+        String node = """
+            import com.fasterxml.jackson.annotation.JsonAutoDetect;
+            @JsonAutoDetect class A extends node.Node {}
+            @JsonAutoDetect interface Open {}
+            interface AlsoOpen extends Open {}
+            class B extends tools.jackson.databind.ObjectMapper {}
+            class C extends B implements AlsoOpen {}
+            """;
+
+        assertEquals(
+                List.of(
+                        "Stage1.java uses @JsonAutoDetect on a subclass of node.Node",
+                        "Stage1.java uses @JsonAutoDetect on a subclass of tools.jackson.databind.ObjectMapper"),
+                audit(node));
+    }
+
+    @Test
+    void jacksonMayNotOpenAFileThatTheNodeMayNot() throws SourceProblem {
+        Map<String, byte[]> classes = Compilation.of(new NodeSource(
+                Path.of("A.java"), "record A(java.io.FileReader values, java.util.logging.FileHandler log) {}"));
+        String reader = "A.java uses java.io.FileReader (nodes could share a file)";
+        String handler = "A.java uses java.util.logging.FileHandler (nodes could share a file)";
+
+        assertEquals(List.of(), ClassFileAudit.forbiddenUses(classes, FileAccess.ANY));
+        assertEquals(List.of(reader), ClassFileAudit.forbiddenUses(classes, FileAccess.WRITE_A_LOG));
+        assertEquals(List.of(reader, handler), ClassFileAudit.forbiddenUses(classes, FileAccess.STANDARD_STREAMS));
+    }
+
+    @Test
     void namesEachForbiddenCallWithItsLine() throws SourceProblem {
         String node = """
             class Stage1 extends node.Node {
@@ -163,7 +256,11 @@ class ClassFileAuditTest {
                 "interface I { void checkAccess(); } class A extends Thread implements I {} | Thread.checkAccess",
                 "class A { Object type = bench.source.Guard.class; } | uses bench.source.Guard",
                 "record A(java.util.List<bench.source.Guard> guards) {} | uses bench.source.Guard",
-                "@com.fasterxml.jackson.annotation.JsonAutoDetect class A {} | JsonAutoDetect",
+                "@com.fasterxml.jackson.annotation.JacksonAnnotationsInside @interface A {} | JacksonAnnotationsInside",
+                "class A { Object a = node.Json.MAPPER.rebuild().changeDefaultVisibility(null); } | DefaultVisibility",
+                "class A { Object a = node.Json.MAPPER.rebuild().addMixIn(null, null); } | addMixIn",
+                "class A { A(java.net.URI uri) throws Exception { uri.toURL(); } } | java.net.URI.toURL",
+                "class A { Object a = java.sql.DriverManager.getDrivers(); } | java.sql.DriverManager",
                 "class A { Object a = node.Json.MAPPER.getTypeFactory().constructFromCanonical(null); } |"
                         + " FromCanonical",
                 "class A { Object a = node.Json.MAPPER.reader().withValueToUpdate(this); } | withValueToUpdate",
@@ -186,6 +283,7 @@ class ClassFileAuditTest {
                     new java.util.Scanner(file);
                     new FileReader("values");
                     file.toFile().length();
+                    new java.util.logging.FileHandler("log").close();
                 }
             }
             """;
@@ -212,6 +310,7 @@ class ClassFileAuditTest {
                     new FileOutputStream(file).write(1);
                     new PrintWriter(file).println();
                     new java.util.Formatter(file).flush();
+                    new java.util.logging.FileHandler(file);
                 }
             }
             """;
@@ -223,7 +322,8 @@ class ClassFileAuditTest {
                 List.of(
                         "Stage3c.java:5 uses new java.io.FileOutputStream (nodes could share a file)",
                         "Stage3c.java:6 uses new java.io.PrintWriter (nodes could share a file)",
-                        "Stage3c.java:7 uses new java.util.Formatter (nodes could share a file)"),
+                        "Stage3c.java:7 uses new java.util.Formatter (nodes could share a file)",
+                        "Stage3c.java:8 uses new java.util.logging.FileHandler (nodes could share a file)"),
                 uses);
     }
 

@@ -1,4 +1,4 @@
-package workshop.judge;
+package workshop.sandbox;
 
 import java.io.IOException;
 import java.io.InputStream;
