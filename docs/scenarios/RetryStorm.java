@@ -13,7 +13,6 @@ import scenarios.RetryingNode.Policy;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
-import score.plot.Point.Tone;
 import sim.Cluster;
 import sim.Simulator;
 
@@ -107,21 +106,18 @@ public final class RetryStorm {
         return rows;
     }
 
-    /** Leaves out the run with backoff, whose line would hide under that of retrying at once. */
     static String plot(List<Run> runs) {
         var chart = new Chart(
                 "Successful requests per second, before and after a burst",
                 Axis.fromZero("time (s)"),
                 Axis.fromZero("successful requests per second"));
-        chart.shade(BURST_SECOND, BURST_SECOND + 1);
-        chart.line(runs.getFirst().policy, points(runs.getFirst(), Tone.FAULT));
-        chart.line(runs.getLast().policy, points(runs.getLast(), Tone.ACCENT));
+        chart.shade("burst", BURST_SECOND, BURST_SECOND + 1);
+        for (Run run : runs) {
+            List<Point> points = IntStream.range(0, SECONDS)
+                    .mapToObj(second -> new Point(second + 0.5, run.seconds.get(second).successes))
+                    .toList();
+            chart.curve(run.policy, points);
+        }
         return chart.svg();
-    }
-
-    private static List<Point> points(Run run, Tone tone) {
-        return IntStream.range(0, SECONDS)
-                .mapToObj(second -> new Point(second + 0.5, run.seconds.get(second).successes, tone))
-                .toList();
     }
 }

@@ -1,7 +1,6 @@
 package site;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import score.Figure;
@@ -9,7 +8,6 @@ import score.RunOption;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
-import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** Shows how the cost of one or two solutions grows with an option of the run. */
@@ -37,11 +35,11 @@ public final class Growth implements RunPicture {
     }
 
     /** Returns the points that a logarithmic scale can show. */
-    private static List<Point> points(JsonNode sweep, String figure, Tone tone) {
+    private static List<Point> points(JsonNode sweep, String figure) {
         return sweep.get("rows")
                 .valueStream()
                 .map(row ->
-                        new Point(row.get("value").asDouble(), row.at(figure).asDouble(), tone))
+                        new Point(row.get("value").asDouble(), row.at(figure).asDouble()))
                 .filter(point -> point.x() > 0 && point.y() > 0)
                 .toList();
     }
@@ -53,46 +51,39 @@ public final class Growth implements RunPicture {
 
     /** A longer run gives the nodes more state, which shows in the size of messages and not in their number. */
     private String bytesAndMessages() {
-        var lines = new LinkedHashMap<String, List<Point>>();
-        for (JsonNode sweep : sweeps) {
-            Tone tone = lines.isEmpty() ? Tone.ACCENT : Tone.PLAIN;
-            String name = sweeps.size() == 1 ? "" : sweep.get("answer").stringValue() + " ";
-            lines.put(name + "bytes", relative(points(sweep, "/cost/server_bytes_per_op", tone)));
-            lines.put(name + "messages", relative(points(sweep, "/cost/server_msgs_per_op/mean", tone)));
-        }
-        lines.values().removeIf(List::isEmpty);
         var chart = new Chart(
                 "Server bytes and messages per operation against " + dimension(),
                 Axis.logarithmic(dimension()),
                 Axis.logarithmic("cost per operation, relative to the shortest run"));
-        lines.forEach(chart::line);
+        for (JsonNode sweep : sweeps) {
+            addCurve(chart, sweep, ": bytes", relative(points(sweep, "/cost/server_bytes_per_op")));
+            addCurve(chart, sweep, ": messages", relative(points(sweep, "/cost/server_msgs_per_op/mean")));
+        }
         return chart.svg();
+    }
+
+    private static void addCurve(Chart chart, JsonNode sweep, String suffix, List<Point> points) {
+        String design = sweep.get("answer").stringValue();
+        if (!points.isEmpty()) {
+            chart.curve(design, design + suffix, points, points.getLast());
+        }
     }
 
     private static List<Point> relative(List<Point> line) {
         return line.stream()
-                .map(point -> new Point(point.x(), point.y() / line.getFirst().y(), point.tone()))
+                .map(point -> new Point(point.x(), point.y() / line.getFirst().y()))
                 .toList();
     }
 
     private String messages() {
-        var lines = new LinkedHashMap<String, List<Point>>();
-        for (JsonNode sweep : sweeps) {
-            List<Point> line =
-                    points(sweep, "/cost/server_msgs_per_op/mean", lines.isEmpty() ? Tone.ACCENT : Tone.PLAIN);
-            if (!line.isEmpty()) {
-                lines.put(sweep.get("answer").stringValue(), line);
-            }
-        }
-        List<Point> bound = points(sweeps.getFirst(), "/bound_per_op", Tone.PLAIN);
         var chart = new Chart(
                 "Messages per operation against " + dimension(),
                 Axis.logarithmic(dimension()),
                 Axis.logarithmic(MESSAGES));
-        lines.forEach(chart::line);
+        sweeps.forEach(sweep -> addCurve(chart, sweep, "", points(sweep, "/cost/server_msgs_per_op/mean")));
+        List<Point> bound = points(sweeps.getFirst(), "/bound_per_op");
         if (!bound.isEmpty()) {
-            chart.line(bound, true);
-            chart.mark("lower bound", bound.getLast());
+            chart.bound("lower bound", bound);
         }
         return chart.svg();
     }

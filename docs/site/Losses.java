@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
-import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -57,11 +56,10 @@ public record Losses(List<String> nodes, List<Row> rows) implements RunPicture {
                 Axis.fromZero("lost updates per 1,000 transactions"));
         for (int i = 0; i < nodes.size(); i++) {
             int node = i;
-            var colour = rows.getLast().lost.get(node) > 0 ? Tone.FAULT : Tone.ACCENT;
             var points = rows.stream()
-                    .map(row -> new Point(row.rate, row.lost.get(node), colour))
+                    .map(row -> new Point(row.rate, row.lost.get(node)))
                     .toList();
-            chart.line(nodes.get(node), points);
+            chart.curve(nodes.get(node), points);
         }
         return chart.svg();
     }

@@ -10,17 +10,16 @@ import java.util.stream.Stream;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
-import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How a log grows, and how far each of its readers has come. */
 public final class Offsets implements RunPicture {
     private static final double NANOS = 1e9;
 
-    private record Step(double second, int offset, Tone colour) {}
+    private record Step(double second, int offset) {}
 
     private final int seconds;
-    private final List<Step> log = new ArrayList<>(List.of(new Step(0, 0, Tone.PLAIN)));
+    private final List<Step> log = new ArrayList<>(List.of(new Step(0, 0)));
     private final Map<Integer, List<Step>> readers = new LinkedHashMap<>();
 
     /**
@@ -36,32 +35,32 @@ public final class Offsets implements RunPicture {
             for (var action : operation.get("value"))
                 take(action, second, operation.get("process").intValue());
         }
-        log.add(new Step(seconds, log.getLast().offset, Tone.PLAIN));
-        readers.values().forEach(steps -> steps.add(new Step(seconds, steps.getLast().offset, Tone.ACCENT)));
+        log.add(new Step(seconds, log.getLast().offset));
+        readers.values().forEach(steps -> steps.add(new Step(seconds, steps.getLast().offset)));
     }
 
     /** @param action {@code ["send", key, [offset, message]]} or {@code ["poll", {key: [[offset, message], ...]}]} */
     private void take(JsonNode action, double second, int client) {
         if (action.get(0).stringValue().equals("send"))
-            log.add(new Step(second, action.get(2).get(0).intValue() + 1, Tone.PLAIN));
+            log.add(new Step(second, action.get(2).get(0).intValue() + 1));
         else
             for (var messages : action.get(1))
-                readers.computeIfAbsent(client, begins -> new ArrayList<>(List.of(new Step(second, 0, Tone.ACCENT))))
+                readers.computeIfAbsent(client, begins -> new ArrayList<>(List.of(new Step(second, 0))))
                         .add(new Step(
-                                second, messages.get(messages.size() - 1).get(0).intValue() + 1, Tone.ACCENT));
+                                second, messages.get(messages.size() - 1).get(0).intValue() + 1));
     }
 
     @Override
     public String svg() {
         var chart = new Chart("A log and its consumers", Axis.fromZero("time (s)"), Axis.fromZero("next offset"));
         chart.line("the log", stairs(log));
+        chart.mark("the log", "the log", stairs(log).getLast());
         var names = names().iterator();
-        boolean isDashed = false;
         for (var steps : readers.values()) {
             List<Point> stairs = stairs(steps);
-            chart.line(stairs, isDashed);
-            chart.mark(names.next(), stairs.getFirst());
-            isDashed = true;
+            String name = names.next();
+            chart.line(name, stairs);
+            chart.mark(name, name, stairs.getFirst());
         }
         return chart.svg();
     }
@@ -71,9 +70,9 @@ public final class Offsets implements RunPicture {
         var points = new ArrayList<Point>();
         for (Step step : steps) {
             if (!points.isEmpty()) {
-                points.add(new Point(step.second, points.getLast().y(), step.colour));
+                points.add(new Point(step.second, points.getLast().y()));
             }
-            points.add(new Point(step.second, step.offset, step.colour));
+            points.add(new Point(step.second, step.offset));
         }
         return points;
     }

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
-import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How many operations nodes answer from second to second, with the times shaded at which the network was cut. */
@@ -36,7 +35,7 @@ public final class OverTime implements RunPicture {
     }
 
     /**
-     * @param node its name in the picture; the first one stands out
+     * @param node its name in the picture
      * @param history as {@code check --history} writes it
      */
     public void add(String node, List<JsonNode> history) {
@@ -53,15 +52,13 @@ public final class OverTime implements RunPicture {
         var chart = new Chart(
                 "Successful operations per second in a run of " + stage,
                 Axis.fromZero("time (s)"),
-                Axis.fromZero("successful operations per second (shaded: partitions)"));
-        cuts.forEach(cut -> chart.shade(cut.begin, cut.end));
+                Axis.fromZero("successful operations per second"));
+        cuts.forEach(cut -> chart.shade("partition", cut.begin, cut.end));
         answered.forEach((node, counts) -> {
-            boolean isFirst = node.equals(answered.firstEntry().getKey());
             var points = IntStream.range(0, MOST_SECONDS)
-                    .mapToObj(second -> new Point(second + 0.5, counts[second], isFirst ? Tone.ACCENT : Tone.PLAIN))
+                    .mapToObj(second -> new Point(second + 0.5, counts[second]))
                     .toList();
-            chart.line(points, false);
-            chart.mark(node, points.get(clearestSecond()));
+            chart.curve(node, node, points, points.get(clearestSecond()));
         });
         return chart.svg();
     }

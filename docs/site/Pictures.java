@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import score.plot.BarPicture;
+import score.plot.Palette;
 import score.plot.PictureStyle;
 
 /** Draws the pictures that need no run: those made from stored scores, and the lattice of models. */
@@ -36,6 +38,7 @@ public final class Pictures {
                 for (Map.Entry<Path, String> file : drawn(page).entrySet()) {
                     Files.writeString(root.resolve(file.getKey()), file.getValue());
                 }
+                paintPlots(page);
             } catch (BrokenBook e) {
                 problems.addAll(e.problems());
             }
@@ -72,6 +75,17 @@ public final class Pictures {
                     table.picture(), BarPicture.svg(table.bars(), "The designs of stage " + stage + ", step by step"));
         }
         return files;
+    }
+
+    /** Gives each design the same look in all the plots of a page. */
+    private void paintPlots(Course.Entry page) throws IOException {
+        var palette = new Palette();
+        for (Path shown : new TreeSet<>(Orphans.referencedBy(root, page.source()))) {
+            Path file = root.resolve(shown);
+            if (shown.startsWith(Measurement.STAGES) && shown.toString().endsWith(".svg") && Files.exists(file)) {
+                Files.writeString(file, palette.paint(Files.readString(file)));
+            }
+        }
     }
 
     /** A forge shows each picture by itself, without the site's style sheets. */

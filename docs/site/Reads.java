@@ -9,7 +9,6 @@ import java.util.Set;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
-import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How many values reads have carried up to each second, and how many of them the reader did not have yet. */
@@ -50,13 +49,12 @@ public final class Reads implements RunPicture {
                 Axis.fromZero("time (s)"),
                 Axis.fromZero("values returned by all reads so far"));
         var all = seconds.stream()
-                .map(each -> new Point(each.second, each.carried, Tone.ACCENT))
+                .map(each -> new Point(each.second, each.carried))
                 .toList();
-        var fresh = seconds.stream()
-                .map(each -> new Point(each.second, each.fresh, Tone.PLAIN))
-                .toList();
-        chart.line("all values", all);
-        chart.line("new values", fresh);
+        var fresh =
+                seconds.stream().map(each -> new Point(each.second, each.fresh)).toList();
+        chart.curve("all values", all);
+        chart.curve("new values", fresh);
         return chart.svg();
     }
 

@@ -35,7 +35,6 @@ record TradeOffs(StageScores measured, String chapter) {
     private Plot.Design design(String design) {
         Score score = measured.named(design);
         String name = String.join(" ", StageScores.wordsOf("name-" + design, chapter));
-        return new Plot.Design(
-                name.isEmpty() ? score.label() : name, score.isAnswer(), score.isCorrect(), score.figures());
+        return new Plot.Design(name.isEmpty() ? score.label() : name, "", score.isCorrect(), score.figures());
     }
 }

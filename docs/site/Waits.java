@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
-import score.plot.Point.Tone;
 import tools.jackson.databind.JsonNode;
 
 /** How long clients wait for their answers: the share of them that has come after so many milliseconds. */
@@ -20,7 +19,7 @@ public final class Waits implements RunPicture {
 
     private final Map<String, List<Double>> waits = new LinkedHashMap<>(); // in ms, the shortest first
 
-    /** @param histories by node, as {@code check --history} writes them; the first one stands out */
+    /** @param histories by node, as {@code check --history} writes them; the first one has its median and p95 marked */
     public Waits(Map<String, List<JsonNode>> histories) {
         histories.forEach((node, history) -> waits.put(node, waits(history)));
     }
@@ -50,17 +49,15 @@ public final class Waits implements RunPicture {
                 "How long clients wait for a reply",
                 Axis.fromZero("time since the request (ms)"),
                 Axis.fromZero("replies received (%)"));
-        for (var node : nodes.reversed()) {
-            boolean isFirst = node.equals(nodes.getFirst());
-            var colour = isFirst ? Tone.ACCENT : Tone.PLAIN;
-            chart.line(
-                    IntStream.rangeClosed(0, 100)
-                            .mapToObj(percent -> new Point(within(percent, node), percent, colour))
-                            .toList(),
-                    false);
-            for (int percent : isFirst ? List.of(50, 95, 100) : List.of(100)) {
-                var name = !isFirst ? node : percent == 50 ? node + ": median" : percent == 95 ? "p95" : "max";
-                chart.mark(name, new Point(within(percent, node), percent, colour));
+        for (var node : nodes) {
+            var points = IntStream.rangeClosed(0, 100)
+                    .mapToObj(percent -> new Point(within(percent, node), percent))
+                    .toList();
+            chart.line(node, points);
+            chart.mark(node, node + ": max", points.getLast());
+            if (node.equals(nodes.getFirst())) {
+                chart.mark(node, "median", points.get(50));
+                chart.mark(node, "p95", points.get(95));
             }
         }
         return chart.svg();

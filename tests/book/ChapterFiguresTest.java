@@ -20,7 +20,7 @@ class ChapterFiguresTest {
         Ladder ladder = Ladder.in("3d", chapter("3d")).getFirst();
         Document svg = plot("3d-steps-" + ladder.name());
 
-        assertEquals(ladder.designs().size(), svg.select("circle").size());
+        assertEquals(ladder.designs().size(), svg.select(".named .dot").size());
         assertEquals(ladder.steps().size(), svg.select(".step").size());
         List<String> names = svg.select(".named").eachText();
         assertTrue(names.contains("star") && !names.contains("flat-tree"), names::toString);

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import score.plot.Palette;
 import site.Checks;
 import site.Course;
 import site.Orphans;
@@ -207,7 +208,8 @@ class MeasuredTest {
     @MethodSource("plotsToDraw")
     void aPlotIsDrawnAgain(Recipe recipe) throws IOException {
         RunPicture again = new RunPictures(IN_THIS_JVM).picture(recipe);
-        assertEquals(storedPicture(recipe).strip(), again.svg().strip(), refresh(recipe));
+        assertEquals(
+                new Palette().paint(storedPicture(recipe)).strip(), again.svg().strip(), refresh(recipe));
         if (Result.of(ROOT, recipe).shown(ROOT).isPresent()) { // a page may show only the plot
             assertShown(recipe, "// " + recipe.command() + "\n" + again.table());
         }

@@ -55,7 +55,8 @@ class LayoutTest {
     private static final String SMALL_TEXT = """
         least => [...document.querySelectorAll("body *")]
           .filter(each => [...each.childNodes].some(child => child.nodeType === 3 && child.data.trim()))
-          .filter(each => each.checkVisibility() && parseFloat(getComputedStyle(each).fontSize) < least
+          .filter(each => each.checkVisibility()
+            && parseFloat(getComputedStyle(each).fontSize) * (each.closest(".plot")?.getScreenCTM().a ?? 1) < least
             && !["STYLE", "SCRIPT", "TITLE", "DESC"].includes(each.tagName.toUpperCase()))
           .map(each => each.tagName + " " + each.textContent.slice(0, 30))
           .slice(0, 3).join("; ")\

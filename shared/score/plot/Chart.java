@@ -1,59 +1,37 @@
 package score.plot;
 
-import bench.support.WordWrap;
 import java.awt.geom.Line2D;
 import java.awt.geom.Point2D;
-import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import score.plot.Axis.Scale;
 import score.plot.PointLabels.Dot;
 import score.plot.PointLabels.Label;
-import score.plot.Svg.Anchor;
 
 /**
- * Draws named points, lines and arrows on two axes, as SVG.
+ * Draws the curves and points of designs on two axes, as SVG. Each design has its look from the {@link Palette}, and
+ * its name beside it. If some name finds no clear place, a key below the plot lists them all.
  *
  * <p>It uses no plotting library. Every check would load one, and lets-plot with Kotlin is 8 MB. A library would draw
  * the axes, but we would still have to rewrite its output to get the theme's colours, and to place each name nearest
  * to its own point: repelling labels, as newer versions of lets-plot offer, only keeps them apart.
  */
 public final class Chart {
-    private static final double HEIGHT = 310;
-    private static final double TITLE_HEIGHT = 19;
-    private static final double TOP = 28;
-    private static final double BOTTOM = 270;
-    private static final double PADDING = 6;
-    private static final double LINE_HEIGHT = 16;
-    private static final int KEY_COLUMNS = 48;
-    private static final double ARROWHEAD = 7;
-    private static final double ARROWHEAD_ANGLE = 0.45;
-    private static final String SOFT = "var(--soft)";
-    private static final String RULE = "var(--rule)";
+    private static final double SAMPLE_HEIGHT = 10;
 
-    private record Line(List<Point> points, boolean isDashed) {}
+    /** @param kind its class in {@code pictures.css} */
+    private record Line(String kind, String design, List<Point> points) {}
 
-    private record Mark(String name, Point point) {}
+    private record Mark(String design, String name, Point point) {}
 
     private record Arrow(Point from, Point to) {}
 
     private record Band(double from, double to) {}
 
-    /** The area inside the axes, in the picture's coordinates. */
-    private record Frame(Rectangle2D box, Scale across, Scale up) {
-        double x(double value) {
-            return box.getMinX() + box.getWidth() * across.fraction().applyAsDouble(value);
-        }
-
-        double y(double value) {
-            return box.getMaxY() - box.getHeight() * up.fraction().applyAsDouble(value);
-        }
-
-        Point2D at(Point point) {
-            return new Point2D.Double(x(point.x()), y(point.y()));
-        }
-    }
+    private record Readout(double x, String heading, Map<String, String> values) {}
 
     private final String title;
     private final Axis horizontal;
@@ -62,6 +40,8 @@ public final class Chart {
     private final List<Mark> marks = new ArrayList<>();
     private final List<Arrow> arrows = new ArrayList<>();
     private final List<Band> bands = new ArrayList<>();
+    private final Map<String, Key.Sample> notes = new LinkedHashMap<>();
+    private Optional<Readout> readout = Optional.empty();
 
     public Chart(String title, Axis horizontal, Axis vertical) {
         this.title = title;
@@ -69,150 +49,150 @@ public final class Chart {
         this.vertical = vertical;
     }
 
-    /** Adds a line in the tone of its first point. */
-    public void line(List<Point> points, boolean isDashed) {
-        lines.add(new Line(points, isDashed));
+    /** Adds a design's curve, with the design's name at its end. */
+    public void curve(String design, List<Point> points) {
+        curve(design, design, points, points.getLast());
     }
 
-    /** Adds a solid line with a named point at its end. */
-    public void line(String name, List<Point> points) {
-        line(points, false);
-        mark(name, points.getLast());
+    /** Adds a design's curve, with a dot at each point and a name at one of them. */
+    public void curve(String design, String name, List<Point> points, Point named) {
+        line(design, points);
+        points.forEach(point -> mark(design, point.equals(named) ? name : "", point));
     }
 
-    /** @param name empty for a point without one */
-    public void mark(String name, Point point) {
-        marks.add(new Mark(name, point));
+    /** Adds a curve without dots. A {@link #mark} gives it its name. */
+    public void line(String design, List<Point> points) {
+        lines.add(new Line("curve", design, points));
+    }
+
+    /** Adds a line that belongs to no design, such as a limit. */
+    public void bound(String name, List<Point> points) {
+        line(Palette.NO_DESIGN, points);
+        mark(Palette.NO_DESIGN, name, points.getLast());
+    }
+
+    /** @param name empty for a dot without one */
+    public void mark(String design, String name, Point point) {
+        marks.add(new Mark(design, name, point));
+    }
+
+    /** Adds a faint line from a curve's end to a point at which its design fails. */
+    void leap(String design, Point from, Point to) {
+        lines.add(new Line("leap", design, List.of(from, to)));
+    }
+
+    /** Says in the key what the hollow dots mean, if there are any so far. */
+    void explainHollowDots(String meaning) {
+        boolean hasLeap = lines.stream().anyMatch(line -> line.kind.equals("leap"));
+        if (marks.stream().anyMatch(mark -> mark.point.fails())) {
+            notes.put("hollow: " + meaning, (svg, left, middle, right) -> {
+                if (hasLeap) {
+                    svg.line("leap", left, middle);
+                }
+                svg.add("<circle class=\"dot hollow\" cx=\"%.1f\" cy=\"%.1f\" r=\"3\"/>", middle.getX(), middle.getY());
+            });
+        }
     }
 
     /** Adds an arrow between two marks. It is left out if they are too close for its head. */
-    void arrow(Point from, Point to) {
+    void arrow(String meaning, Point from, Point to) {
         arrows.add(new Arrow(from, to));
+        notes.put(meaning, (svg, left, _, right) -> svg.arrow("sample", left, right));
     }
 
     /** Shades a range of the horizontal axis. */
-    public void shade(double from, double to) {
+    public void shade(String meaning, double from, double to) {
         bands.add(new Band(from, to));
+        notes.put(
+                meaning,
+                (svg, left, _, right) -> svg.shade(
+                        left.getX(), left.getY() - SAMPLE_HEIGHT / 2, right.getX(), left.getY() + SAMPLE_HEIGHT / 2));
+    }
+
+    /** Draws a vertical line at {@code x}, and lists each design's value there in the key. */
+    void readAt(double x, String heading, Map<String, String> values) {
+        readout = Optional.of(new Readout(x, heading, values));
     }
 
     public String svg() {
         var svg = new Svg();
-        Frame frame = frame();
-        drawAxes(svg, frame);
-        for (Band band : bands) {
-            svg.add(
-                    "<rect class=\"cut\" x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\"/>",
-                    frame.x(band.from), TOP, frame.x(band.to) - frame.x(band.from), BOTTOM - TOP);
-        }
+        var frame = new Frame(horizontal, vertical, points());
+        frame.draw(svg);
+        bands.forEach(band -> svg.shade(frame.x(band.from), Frame.TOP, frame.x(band.to), Frame.BOTTOM));
+        readout.map(each -> frame.x(each.x))
+                .ifPresent(x ->
+                        svg.line("readout", new Point2D.Double(x, Frame.TOP), new Point2D.Double(x, Frame.BOTTOM)));
+        List<Line2D> strokes = drawLines(svg, frame);
+        List<Dot> dots = marks.stream()
+                .map(mark -> new Dot(mark.design, mark.name, frame.at(mark.point), mark.point.fails()))
+                .toList();
+        List<Label> labels = new PointLabels(dots, strokes, frame.room()).placed();
+        dots.stream()
+                .filter(dot -> labels.stream().noneMatch(label -> label.dots().contains(dot)))
+                .forEach(dot -> svg.dot(dot.design(), dot.centre(), dot.isHollow()));
+        labels.forEach(label -> drawLabel(svg, label));
+        return new Palette().paint(svg.document(title, drawKey(svg, labels)));
+    }
+
+    private List<Point> points() {
+        Stream<Point> ofReadout = readout.stream()
+                .map(each -> new Point(each.x, marks.getFirst().point.y()));
+        return Stream.of(
+                        lines.stream().flatMap(line -> line.points.stream()),
+                        marks.stream().map(Mark::point),
+                        ofReadout)
+                .flatMap(points -> points)
+                .toList();
+    }
+
+    /** Draws the lines and arrows, and returns their straight pieces. */
+    private List<Line2D> drawLines(Svg svg, Frame frame) {
         var strokes = new ArrayList<Line2D>();
         for (Line line : lines) {
             List<Point2D> points = line.points.stream().map(frame::at).toList();
-            svg.line(points, line.points.getFirst().tone().colour(), line.isDashed ? 1.2 : 1.8, line.isDashed);
+            svg.line(line.kind, line.design, points);
             for (int i = 1; i < points.size(); i++) {
                 strokes.add(new Line2D.Double(points.get(i - 1), points.get(i)));
             }
         }
         for (Arrow arrow : arrows) {
-            var shaft = new Line2D.Double(frame.at(arrow.from), frame.at(arrow.to));
-            drawArrow(svg, shaft.getP1(), shaft.getP2());
-            strokes.add(shaft);
+            svg.arrow("step", frame.at(arrow.from), frame.at(arrow.to));
+            strokes.add(new Line2D.Double(frame.at(arrow.from), frame.at(arrow.to)));
         }
-        List<Dot> dots = marks.stream()
-                .map(mark -> new Dot(mark.name, frame.at(mark.point), mark.point.tone()))
-                .toList();
-        var room = new Rectangle2D.Double(frame.box.getX(), TITLE_HEIGHT, frame.box.getWidth(), BOTTOM - TITLE_HEIGHT);
-        var labels = new PointLabels(dots, strokes, room);
-        dots.stream().filter(dot -> dot.name().isEmpty()).forEach(dot -> drawDot(svg, dot));
-        labels.placed().forEach(label -> drawLabel(svg, label));
-        return svg.document(title, drawKey(svg, labels.key()));
-    }
-
-    private Frame frame() {
-        List<Point> points = Stream.concat(
-                        lines.stream().flatMap(line -> line.points.stream()),
-                        marks.stream().map(Mark::point))
-                .toList();
-        Scale up = vertical.fittedTo(points.stream().mapToDouble(Point::y));
-        double tickWidth = up.ticks().stream()
-                .map(Axis::label)
-                .mapToDouble(label -> Svg.width(label, false))
-                .max()
-                .orElse(0);
-        double left = tickWidth + 2 * PADDING;
-        var box = new Rectangle2D.Double(left, TOP, Svg.WIDTH - PADDING - left, BOTTOM - TOP);
-        return new Frame(box, horizontal.fittedTo(points.stream().mapToDouble(Point::x)), up);
-    }
-
-    private void drawAxes(Svg svg, Frame frame) {
-        svg.text(vertical.name(), PADDING, 2 * PADDING, Anchor.START, SOFT);
-        svg.text(horizontal.name(), frame.box.getCenterX(), HEIGHT - 2 * PADDING, Anchor.MIDDLE, SOFT);
-        for (double tick : frame.up.ticks()) {
-            double y = frame.y(tick);
-            drawRule(svg, frame.box.getMinX(), y, frame.box.getMaxX(), y);
-            svg.text(Axis.label(tick), frame.box.getMinX() - PADDING, y, Anchor.END, SOFT);
-        }
-        double occupied = 0;
-        for (double tick : frame.across.ticks()) {
-            double x = frame.x(tick);
-            double halfWidth = Svg.width(Axis.label(tick), false) / 2;
-            drawRule(svg, x, TOP, x, BOTTOM);
-            if (x - halfWidth >= occupied && x + halfWidth <= Svg.WIDTH) {
-                svg.text(Axis.label(tick), x, BOTTOM + 2 * PADDING, Anchor.MIDDLE, SOFT);
-                occupied = x + halfWidth;
-            }
-        }
-    }
-
-    private static void drawRule(Svg svg, double x1, double y1, double x2, double y2) {
-        svg.line(List.of(new Point2D.Double(x1, y1), new Point2D.Double(x2, y2)), RULE, 0.7, false);
-    }
-
-    private static void drawArrow(Svg svg, Point2D from, Point2D to) {
-        double gap = Dot.RADIUS + 2;
-        if (from.distance(to) < 2 * gap + ARROWHEAD) {
-            return;
-        }
-        double back = Math.atan2(from.getY() - to.getY(), from.getX() - to.getX());
-        Point2D tip = moved(to, back, gap);
-        Point2D oneBarb = moved(tip, back - ARROWHEAD_ANGLE, ARROWHEAD);
-        Point2D otherBarb = moved(tip, back + ARROWHEAD_ANGLE, ARROWHEAD);
-        svg.add("<g class=\"step\">");
-        svg.line(List.of(moved(from, back, -gap), tip), SOFT, 1.2, false);
-        svg.line(List.of(oneBarb, tip, otherBarb), SOFT, 1.2, false);
-        svg.add("</g>");
-    }
-
-    private static Point2D moved(Point2D point, double angle, double distance) {
-        return new Point2D.Double(point.getX() + distance * Math.cos(angle), point.getY() + distance * Math.sin(angle));
-    }
-
-    private static void drawDot(Svg svg, Dot dot) {
-        svg.add(
-                "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\" fill=\"%s\"/>",
-                dot.centre().getX(), dot.centre().getY(), Dot.RADIUS, dot.tone().colour());
+        return strokes;
     }
 
     private static void drawLabel(Svg svg, Label label) {
         svg.add("<g class=\"named\">");
-        label.dots().forEach(dot -> drawDot(svg, dot));
-        svg.text(
-                label.text(),
-                label.x(),
-                label.box().getCenterY(),
-                label.anchor(),
-                label.tone().colour());
+        label.dots().forEach(dot -> svg.dot(dot.design(), dot.centre(), dot.isHollow()));
+        svg.text(label.text(), label.x(), label.box().getCenterY(), label.anchor(), Palette.attributes(label.design()));
         svg.add("</g>");
     }
 
     /** Returns the height of the picture with the key below it. */
-    private static double drawKey(Svg svg, List<String> key) {
-        double height = HEIGHT;
-        for (String entry : key) {
-            for (String row : new WordWrap(KEY_COLUMNS).rows(entry, 0)) {
-                svg.text(row, PADDING, height + PADDING, Anchor.START, SOFT);
-                height += LINE_HEIGHT;
-            }
+    private double drawKey(Svg svg, List<Label> labels) {
+        var key = new Key(svg, Frame.HEIGHT);
+        List<Mark> named = marks.stream().filter(mark -> !mark.name.isEmpty()).toList();
+        readout.ifPresent(each ->
+                key.add(List.of(new Key.Entry((_, left, _, right) -> svg.line("readout", left, right), each.heading))));
+        if (readout.isPresent() || labels.size() < named.size()) {
+            key.add(named.stream().map(this::entry).toList());
         }
-        return height;
+        key.add(notes.entrySet().stream()
+                .map(note -> new Key.Entry(note.getValue(), note.getKey()))
+                .toList());
+        return key.bottom() + 2;
+    }
+
+    private Key.Entry entry(Mark mark) {
+        boolean hasCurve = lines.stream().anyMatch(line -> line.design.equals(mark.design));
+        String value = readout.map(each -> ": " + each.values.get(mark.design)).orElse("");
+        Key.Sample sample = (svg, left, middle, right) -> {
+            if (hasCurve) {
+                svg.line("curve", mark.design, List.of(left, right));
+            }
+            svg.dot(mark.design, hasCurve ? right : middle, !hasCurve && mark.point.fails());
+        };
+        return new Key.Entry(sample, mark.name + value);
     }
 }

@@ -3,19 +3,11 @@ package score.plot;
 import java.util.List;
 import java.util.Map;
 import score.Figure;
-import score.plot.Point.Tone;
 
 /** Shows the trade-off between the designs of a table: their server messages against their latency or lag. */
 public record Plot(String stage, List<Design> designs, List<Step> steps) {
-    /** @param isOurs whether it is the course's solution */
-    public record Design(String name, boolean isOurs, boolean isCorrect, Map<Figure, Double> figures) {
-        private Point at(double x, double y) {
-            if (!isCorrect) {
-                return new Point(x, y, Tone.FAULT);
-            }
-            return new Point(x, y, isOurs ? Tone.ACCENT : Tone.PLAIN);
-        }
-
+    /** @param caveat follows the name, as in " (out of date)"; usually empty */
+    public record Design(String name, String caveat, boolean isCorrect, Map<Figure, Double> figures) {
         private double messages() {
             return figures.get(Figure.SERVERS);
         }
@@ -43,15 +35,18 @@ public record Plot(String stage, List<Design> designs, List<Step> steps) {
                 "Solutions to " + stage + ": messages against " + time().labelWithoutUnit(),
                 Axis.logarithmic(time().label()),
                 Axis.logarithmic(Figure.SERVERS.label()));
-        designs.stream().filter(this::isTimed).forEach(design -> chart.mark(design.name, point(design)));
+        designs.stream()
+                .filter(this::isTimed)
+                .forEach(design -> chart.mark(design.name, design.name + design.caveat, point(design)));
         steps.stream()
                 .filter(step -> isTimed(step.from) && isTimed(step.to))
-                .forEach(step -> chart.arrow(point(step.from), point(step.to)));
+                .forEach(step -> chart.arrow("next step", point(step.from), point(step.to)));
+        chart.explainHollowDots("fails");
         return chart.svg();
     }
 
     /** Times count in whole milliseconds, as in the table. */
     private Point point(Design design) {
-        return design.at(Math.rint(design.figures.get(time())), design.messages());
+        return new Point(Math.rint(design.figures.get(time())), design.messages(), !design.isCorrect);
     }
 }

@@ -8,14 +8,12 @@ import java.awt.geom.Rectangle2D;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
-import score.plot.Point.Tone;
 import score.plot.Svg.Anchor;
 
 /**
  * Places each name right beside its point, where it covers no other name and no other point is as near. Points that
- * (nearly) touch share a label. A name that fits nowhere moves to a key, and leaves a number beside its point.
+ * (nearly) touch share a label. A name that fits nowhere is left out.
  */
 final class PointLabels {
     /** The distance between the centre of a point and its label. */
@@ -40,7 +38,7 @@ final class PointLabels {
             new Side(-1, 1));
 
     /** A point in the picture's coordinates. Its name may be empty. */
-    record Dot(String name, Point2D centre, Tone tone) {
+    record Dot(String design, String name, Point2D centre, boolean isHollow) {
         static final double RADIUS = 3.5;
 
         boolean isCloseTo(Dot other) {
@@ -64,9 +62,14 @@ final class PointLabels {
             };
         }
 
-        Tone tone() {
-            Tone first = dots.getFirst().tone;
-            return dots.stream().allMatch(dot -> dot.tone == first) ? first : Tone.PLAIN;
+        /** The other dots of its own curve cannot mislead, so it only must not cover them. */
+        double clearanceOf(Dot dot) {
+            boolean isOwn = dots.contains(dot) || (dot.name.isEmpty() && dot.design.equals(design()));
+            return isOwn ? Dot.RADIUS : GAP + CLEARANCE;
+        }
+
+        String design() {
+            return dots.size() == 1 ? dots.getFirst().design : Palette.NO_DESIGN;
         }
     }
 
@@ -94,7 +97,6 @@ final class PointLabels {
     private final List<Line2D> lines;
     private final Rectangle2D room;
     private final List<Label> placed = new ArrayList<>();
-    private final List<String> key = new ArrayList<>();
 
     /**
      * @param lines a label crosses as few of them as it can
@@ -105,17 +107,12 @@ final class PointLabels {
         this.lines = lines;
         this.room = room;
         Comparator<List<Dot>> fewestChoicesFirst = Comparator.comparingLong(
-                group -> candidates(names(group), group).filter(this::isClear).count());
+                group -> candidates(group).filter(this::isClear).count());
         groups().stream().sorted(fewestChoicesFirst).toList().forEach(this::place);
     }
 
     List<Label> placed() {
         return placed;
-    }
-
-    /** Returns entries such as "1: a long name". */
-    List<String> key() {
-        return key;
     }
 
     /** Returns the named points, with those that are close in one group, from the top down. */
@@ -133,44 +130,25 @@ final class PointLabels {
         return groups;
     }
 
-    private static String names(List<Dot> group) {
-        return group.stream().map(Dot::name).collect(joining(", "));
-    }
-
     private void place(List<Dot> group) {
-        placed.add(best(names(group), group).orElseGet(() -> numbered(group)));
+        candidates(group)
+                .filter(this::isClear)
+                .min(Comparator.comparingLong(this::crossings))
+                .ifPresent(placed::add);
     }
 
-    /** In a crowd, even a number may have no clear place. */
-    private Label numbered(List<Dot> group) {
-        String number = String.valueOf(key.size() + 1);
-        key.add(number + ": " + names(group));
-        return best(number, group)
-                .or(() -> candidates(number, group).min(Comparator.comparingLong(this::collisions)))
-                .orElseThrow();
-    }
-
-    private Optional<Label> best(String text, List<Dot> group) {
-        return candidates(text, group).filter(this::isClear).min(Comparator.comparingLong(this::crossings));
-    }
-
-    private static Stream<Label> candidates(String text, List<Dot> group) {
-        double width = Svg.width(text, group.stream().allMatch(dot -> dot.tone == Tone.ACCENT));
+    private static Stream<Label> candidates(List<Dot> group) {
+        String text = group.stream().map(Dot::name).collect(joining(", "));
+        double width = Svg.width(text, false);
         return SIDES.stream()
                 .flatMap(side ->
                         group.stream().map(dot -> new Label(text, group, side.box(dot.centre, width), side.anchor())));
     }
 
     private boolean isClear(Label label) {
-        return room.contains(label.box) && collisions(label) == 0;
-    }
-
-    private long collisions(Label label) {
-        long nearPoints = dots.stream()
-                .filter(dot -> dot.distanceTo(label.box) < (label.dots.contains(dot) ? Dot.RADIUS : GAP + CLEARANCE))
-                .count();
-        return nearPoints
-                + placed.stream().map(Label::box).filter(label.box::intersects).count();
+        return room.contains(label.box)
+                && placed.stream().map(Label::box).noneMatch(label.box::intersects)
+                && dots.stream().allMatch(dot -> dot.distanceTo(label.box) >= label.clearanceOf(dot));
     }
 
     private long crossings(Label label) {

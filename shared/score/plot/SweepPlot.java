@@ -6,11 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import score.Figure;
 import score.Sweeps;
-import score.plot.Point.Tone;
 
 /** Shows what each value of a learner's constant costs, against the stage's limits. */
 public final class SweepPlot {
@@ -59,22 +57,15 @@ public final class SweepPlot {
                 Axis.fromZero(quantity));
         for (Series series : lines) {
             List<Point> points = points(series);
-            List<Point> line = points.stream()
-                    .map(point -> new Point(point.x(), point.y(), Tone.ACCENT))
-                    .toList();
-            chart.line(line, false);
-            points.subList(0, points.size() - 1).forEach(point -> chart.mark("", point));
-            chart.mark(series.name(), points.getLast());
-            limit(series).ifPresent(limit -> addLimit(chart, series, points, limit));
+            chart.curve(sweep.answer(), sweep.answer() + ": " + series.name(), points, points.getLast());
+            if (series.limit() != null) {
+                var start = new Point(points.getFirst().x(), series.limit());
+                var end = new Point(points.getLast().x(), series.limit());
+                chart.bound(series.name() + " limit", List.of(end, start));
+            }
         }
+        chart.explainHollowDots("fails");
         return chart.svg();
-    }
-
-    private static void addLimit(Chart chart, Series series, List<Point> points, double limit) {
-        var start = new Point(points.getFirst().x(), limit, Tone.PLAIN);
-        var end = new Point(points.getLast().x(), limit, Tone.PLAIN);
-        chart.line(List.of(start, end), true);
-        chart.mark(series.name() + " limit", start);
     }
 
     private Axis valueAxis(List<Point> points) {
@@ -87,18 +78,12 @@ public final class SweepPlot {
         return sweep.constant().unit().equals("ms") ? sweep.dimension() + " (ms)" : sweep.dimension();
     }
 
-    private static OptionalDouble limit(Series series) {
-        return series.limit() == null ? OptionalDouble.empty() : OptionalDouble.of(series.limit());
-    }
-
     private List<Point> points(Series series) {
         return sweep.rows().stream()
                 .filter(row -> row.cost().figures().containsKey(series.figure()))
                 .filter(row -> series.figure().isKnownIn(row.cost().figures()))
                 .map(row -> new Point(
-                        row.value().doubleValue(),
-                        row.cost().figures().get(series.figure()),
-                        row.isRight() ? Tone.ACCENT : Tone.FAULT))
+                        row.value().doubleValue(), row.cost().figures().get(series.figure()), !row.isRight()))
                 .sorted(Comparator.comparingDouble(Point::x))
                 .toList();
     }

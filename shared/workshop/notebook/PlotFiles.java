@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import score.plot.Palette;
 import score.plot.PictureStyle;
 
 /** The SVG files beside a stage's page. A comment in each tells them from the learner's own pictures. */
@@ -21,6 +22,7 @@ final class PlotFiles {
     private final Path folder;
     private final String prefix;
     private final List<Draft> drafts = new ArrayList<>();
+    private final Palette palette = new Palette();
 
     PlotFiles(Path folder, Stage stage) {
         this.folder = folder;
@@ -35,7 +37,7 @@ final class PlotFiles {
             file = folder.resolve(stem + "-" + number + ".svg");
         }
         try {
-            String styled = PictureStyle.read(Repository.root()).embedIn(svg);
+            String styled = PictureStyle.read(Repository.root()).embedIn(palette.paint(svg));
             drafts.add(new Draft(file, (styled + mark(file) + "\n").getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw UserError.ofInput("the course is incomplete: " + UserError.reason(e) + ". Install it again.");

@@ -181,14 +181,12 @@ record StagePage(
         String arrows = steps.isEmpty() ? "" : " An arrow leads from a passing version to the next.";
         String omitted =
                 rows.size() < results.withYardsticks().size() ? " A version that loses values is left out." : "";
-        String hollow = rows.stream().allMatch(Row::isRight) ? "" : " A hollow point fails.";
-        return image + "\nLower and further left is better." + arrows + hollow + omitted + "\n";
+        return image + "\nLower and further left is better." + arrows + omitted + "\n";
     }
 
     private Plot.Design design(Row row) {
-        String name = Excerpt.escaped(row.name()) + results.caveat(row);
         return new Plot.Design(
-                name, row == results.reference(), row.isRight(), row.cost().figures());
+                row.name(), results.caveat(row), row.isRight(), row.cost().figures());
     }
 
     private String method() {
@@ -261,7 +259,7 @@ record StagePage(
                 .svgs()
                 .forEach((subject, svg) -> blocks.add(
                         plots.add(sweep.dimension() + "-" + subject, "The " + subject + " at each value", svg)));
-        String method = SweepTable.method(sweep.constant().seeds()) + " A hollow point fails.\n";
+        String method = SweepTable.method(sweep.constant().seeds()) + "\n";
         String command = (Shell.portable(commandOf(sweep)) + " " + sweep.givenOptions()).strip();
         blocks.add(folded("How to repeat this sweep", method, MARKUP.commandLine(command)));
         return Markup.join(blocks);

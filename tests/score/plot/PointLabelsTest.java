@@ -20,7 +20,6 @@ import org.jsoup.parser.Parser;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import score.plot.Point.Tone;
 import score.plot.PointLabels.Dot;
 
 class PointLabelsTest {
@@ -46,7 +45,7 @@ class PointLabelsTest {
             var random = new Random(seed);
             var chart = new Chart("seed " + seed, Axis.logarithmic("x"), Axis.fromZero("y"));
             for (int i = 0; i < 8; i++) {
-                chart.mark("version " + i, new Point(random.nextInt(1000), random.nextDouble(), Tone.PLAIN));
+                chart.mark("v" + i, "version " + i, new Point(random.nextInt(1000), random.nextDouble()));
             }
             assertClear(chart.svg());
         }
@@ -68,28 +67,18 @@ class PointLabelsTest {
         assertEquals(List.of("upper, lower"), texts(labels));
     }
 
-    @Test
-    void aNameThatFitsNowhereMovesToTheKey() {
-        String name = "long ".repeat(20) + "name";
-
-        var labels = new PointLabels(List.of(dot(name, 200, 100)), List.of(), ROOM);
-
-        assertEquals(List.of("1"), texts(labels));
-        assertEquals(List.of("1: " + name), labels.key());
-    }
-
     private static Dot dot(String name, double x, double y) {
-        return new Dot(name, new Point2D.Double(x, y), Tone.PLAIN);
+        return new Dot(name, name, new Point2D.Double(x, y), false);
     }
 
     private static List<String> texts(PointLabels labels) {
         return labels.placed().stream().map(PointLabels.Label::text).toList();
     }
 
-    /** Each name is inside the picture, overlaps no other text, and is nearest to one of its own points. */
+    /** Each name is inside the picture, overlaps no other text, and is nearer to its point than to any other design. */
     private static void assertClear(String text) {
         Document svg = Jsoup.parse(text, Parser.xmlParser());
-        assertFalse(svg.select(".named").isEmpty());
+        assertFalse(svg.select(".named, .entry").isEmpty());
         for (Element named : svg.select(".named")) {
             Element label = named.expectFirst("text");
             Rectangle2D box = box(label);
@@ -98,9 +87,10 @@ class PointLabelsTest {
             for (Element other : svg.select("text")) {
                 assertTrue(other == label || !box.intersects(box(other)), name + " overlaps " + other.text());
             }
-            double own = distance(box, named.select("circle"));
-            List<Element> others = svg.select("circle").stream()
-                    .filter(circle -> circle.parent() != named)
+            double own = distance(box, named.select("path.dot"));
+            List<Element> others = svg.select("path.dot").stream()
+                    .filter(dot ->
+                            dot.parent() != named && !dot.attr("data-design").equals(label.attr("data-design")))
                     .toList();
             assertTrue(own < Svg.TEXT_HEIGHT, name + " is far from its point");
             assertTrue(own < distance(box, others), name + " is nearer to another point");
@@ -109,19 +99,20 @@ class PointLabelsTest {
 
     /** From the top of a capital to the bottom of a descender. */
     private static Rectangle2D box(Element text) {
-        double width = Svg.width(text.text(), text.attr("fill").equals(Tone.ACCENT.colour()));
+        double width = Svg.width(text.text(), false);
         double shift = switch (text.attr("text-anchor")) {
             case "end" -> width;
             case "middle" -> width / 2;
             default -> 0;
         };
-        return new Rectangle2D.Double(number(text, "x") - shift, number(text, "y") - 9.5, width, 12);
+        return new Rectangle2D.Double(number(text, "x") - shift, number(text, "y") - 5.5, width, 12);
     }
 
-    private static double distance(Rectangle2D box, List<Element> circles) {
-        return circles.stream()
-                .mapToDouble(circle ->
-                        dot("", number(circle, "cx"), number(circle, "cy")).distanceTo(box))
+    private static double distance(Rectangle2D box, List<Element> dots) {
+        return dots.stream()
+                .map(dot -> dot.attr("d").split("[M,m]"))
+                .mapToDouble(path -> dot("", Double.parseDouble(path[1]), Double.parseDouble(path[2]))
+                        .distanceTo(box))
                 .min()
                 .orElse(Double.POSITIVE_INFINITY);
     }
