@@ -13,7 +13,8 @@ permissions:
 
 jobs:
   checks:
-    runs-on: ubuntu-latest
+    # The names of the packages below are those of this release.
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
@@ -25,11 +26,9 @@ jobs:
           java-version: "25"
       # .ci/run can install these only as root. The runner has Maven, npm and Chrome.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends apparmor-profiles bubblewrap kcat prometheus
-      # Ubuntu 24.04 lets bubblewrap create its namespaces only with this profile. Later releases load it themselves.
+      # Ubuntu 24.04 lets bubblewrap create its namespaces only with this profile.
       - run: |
-          if [ ! -e /etc/apparmor.d/bwrap-userns-restrict ]; then
-            sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/
-          fi
+          sudo cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/
           sudo apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict
       - if: github.event_name == 'pull_request'
         run: .ci/run
