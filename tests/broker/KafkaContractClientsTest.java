@@ -346,7 +346,9 @@ class KafkaContractClientsTest {
 
     @Test
     void badTopicsAreRefused() throws Exception {
-        assertRefused(Errors.TOPIC_ALREADY_EXISTS, new NewTopic(kafka.newTopic(1), 1, (short) 3));
+        String existing = kafka.newTopic(1);
+        assertRefused(Errors.TOPIC_ALREADY_EXISTS, new NewTopic(existing, 1, (short) 3));
+        assertRefused(Errors.TOPIC_ALREADY_EXISTS, new NewTopic(existing, 0, (short) 4));
         assertRefused(Errors.INVALID_TOPIC_EXCEPTION, new NewTopic("a/b", 1, (short) 3));
         assertRefused(Errors.INVALID_PARTITIONS, new NewTopic(newName(), 0, (short) 3));
         assertRefused(Errors.INVALID_REPLICATION_FACTOR, new NewTopic(newName(), 1, (short) 4));

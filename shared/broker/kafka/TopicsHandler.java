@@ -9,11 +9,13 @@ import broker.api.TopicSettings;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -56,31 +58,47 @@ final class TopicsHandler {
         }
         var reply = new CreateTopicsResponseData();
         ErrorCodes.attemptEach(
-                request.topics(),
-                topic -> ErrorCodes.attempt(() -> create(topic.name(), settingsOf(topic), request.validateOnly())),
-                (topic, error) -> reply.topics()
+                request.topics().stream().map(CreatableTopic::name).distinct().toList(),
+                name -> ErrorCodes.attempt(() -> create(onlyTopicNamed(name, request), request.validateOnly())),
+                (name, error) -> reply.topics()
                         .add(new CreatableTopicResult()
-                                .setName(topic.name())
+                                .setName(name)
                                 .setErrorCode(error.error().code())
                                 .setErrorMessage(error.message())));
         return reply;
     }
 
-    private void create(String name, TopicSettings settings, boolean isDryRun) throws BrokerException {
+    /** As in Kafka, the name is checked first, then whether the topic exists, and only then its settings. */
+    private void create(CreatableTopic topic, boolean isDryRun) throws BrokerException {
+        String name = topic.name();
         if (!Names.isValid(name)) {
             throw new InvalidTopicException("The name of a topic must be " + Names.RULE + ".");
         }
-        boolean isNew = !exists(name);
-        if (isNew) {
-            core.awaitDeletion(name, Duration.ZERO);
-            requireRoomFor(settings.partitions());
+        if (exists(name)) {
+            throw alreadyExists(name);
         }
-        if (isNew && !isDryRun) {
-            isNew = core.createTopic(name, settings);
+        core.awaitDeletion(name, Duration.ZERO);
+        TopicSettings settings = settingsOf(topic);
+        requireRoomFor(settings.partitions());
+        if (isDryRun) {
+            return;
         }
+        boolean isNew = core.createTopic(name, settings);
         if (!isNew) {
-            throw new TopicExistsException("Topic " + name + " already exists.");
+            throw alreadyExists(name);
         }
+    }
+
+    private static CreatableTopic onlyTopicNamed(String name, CreateTopicsRequestData request) {
+        List<CreatableTopic> topics = request.topics().findAll(name);
+        if (topics.size() > 1) {
+            throw new InvalidRequestException("The request names topic " + name + " more than once. Name it once.");
+        }
+        return topics.getFirst();
+    }
+
+    private static ApiException alreadyExists(String name) {
+        return new TopicExistsException("Topic " + name + " already exists.");
     }
 
     private boolean exists(String name) throws BrokerException {

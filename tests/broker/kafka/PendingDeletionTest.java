@@ -58,6 +58,25 @@ class PendingDeletionTest {
         assertEquals(Errors.NONE.code(), results.find("new").errorCode());
     }
 
+    @Test
+    void aRepeatedNameIsRefusedAndExistenceIsCheckedBeforeSettings() {
+        var request = new CreateTopicsRequestData();
+        for (String name : List.of("twice", "new", "twice", "pending")) {
+            int partitions = name.equals("pending") ? 0 : 1;
+            request.topics()
+                    .add(new CreatableTopic()
+                            .setName(name)
+                            .setNumPartitions(partitions)
+                            .setReplicationFactor((short) -1));
+        }
+        var results = new TopicsHandler(core).create(request).topics();
+
+        assertEquals(3, results.size());
+        assertEquals(Errors.INVALID_REQUEST.code(), results.find("twice").errorCode());
+        assertEquals(Errors.TOPIC_ALREADY_EXISTS.code(), results.find("pending").errorCode());
+        assertEquals(List.of("new"), created);
+    }
+
     @ParameterizedTest
     @CsvSource({"-1, 0, 0", "0, 0, 0", "1000, 0, 1000", "400000, 200000, 400000", "2147483647, 400000, 600000"})
     void aDeletionWaitsAccordingToItsTimeout(int timeoutMillis, long leastMillis, long mostMillis) {
