@@ -20,6 +20,7 @@ import workshop.notebook.Draft;
  */
 final class LearnerFiles {
     private static final long MAX_BYTES = 16 << 20;
+    private static final List<Path> KERNEL = List.of(Path.of("shared", "node"), Path.of("shared", "kv"));
 
     /** The name of a version is the learner's choice, so it does not count. */
     private static final Pattern FROM_COURSE = Pattern.compile("(versions/[^/]+/[^/]+/)?+(.*/)?(given|challenges)/.*");
@@ -68,14 +69,16 @@ final class LearnerFiles {
                 && Files.size(realPath) <= MAX_BYTES;
     }
 
-    /** Returns a node's file, followed by the helpers that it names in {@code //SOURCES} and that may be shown. */
+    /** Returns a node's file, followed by the helpers in its {@code //SOURCES} that may be shown, without the kernel. */
     List<Path> withHelpers(Path node) throws IOException {
         var found = new ArrayList<>(List.of(node));
         for (int next = 0; next < found.size(); next++) {
             Path file = found.get(next);
             for (String path : new ScriptHeader(text(file)).sources()) {
                 find(file, path)
-                        .filter(helper -> isJava(helper) && !found.contains(helper))
+                        .filter(helper -> isJava(helper)
+                                && KERNEL.stream().noneMatch(helper::startsWith)
+                                && !found.contains(helper))
                         .ifPresent(found::add);
             }
         }

@@ -50,7 +50,8 @@ class NotebookSiteTest extends WithPress {
         write(".workshop/course", "");
         write("README.md", "# Mine\n\nMy own sentence.\n");
         write("notebook/1.adoc", "\uFEFF= 1: Echo\r\n\r\nA {hub}.\r\n\r\n* [x] done\r\n");
-        write(version + "/Stage1.java", "//SOURCES Outbox.java\n" + EchoNodes.doing(""));
+        write(version + "/Stage1.java", "//SOURCES Outbox.java ../../../shared/node/Loop.java\n" + EchoNodes.doing(""));
+        write("shared/node/Loop.java", "");
         write(version + "/Outbox.java", "class Outbox<T> {}\n");
         Check.line("score --notebook --workspace", workspace()).passes();
 
@@ -63,6 +64,7 @@ class NotebookSiteTest extends WithPress {
                 "1.html", page(site, "index.html").expectFirst("article td a").attr("href"));
         assertContains(page.text(), "A {hub}.", "✓ done", ODD_NAME, "simulated");
         assertTrue(page.select("article b").isEmpty());
+        assertTrue(page.select("article a:contains(Loop.java)").isEmpty(), "lists the kernel as the learner's code");
         String helper = page.expectFirst("article a:contains(Outbox.java)").attr("href");
         assertTrue(page(site, helper).text().contains("class Outbox<T> {}"));
         assertTrue(site.keySet().stream().allMatch(name -> name.matches("[\\w.-]+")), site.keySet()::toString);
