@@ -18,6 +18,8 @@ import workshop.exercise.Catalog;
  * its target: a drawing, a listing, a table, a subsection with a command and its output, or a puzzle or scenario in a
  * frame. An exercise in class ends with its duration, as in "(12 minutes)". The lists with the roles {@code goals} and
  * {@code summary} in the plan's section become the first and the last slide.
+ *
+ * <p>Introduce a word before a slide uses it: write {@code [.context]#A _term_ is...#} before a question, or after a link.
  */
 final class SlideDeck {
     private static final String WATCH = "./jbang watch ";
@@ -156,19 +158,23 @@ final class SlideDeck {
         }
         Element target = pages.get(file).getElementById(address[1]);
         if (target.is(".puzzle")) {
-            addFigure(step, link.text() + ": the code", players.firstAttempt(target));
+            addFigure(step, link, ": the code", players.firstAttempt(target));
         }
         if (target.is(".puzzle, .scenario")) {
             Element frame = addSlide(step, "player").appendElement("iframe");
             frame.attr("src", file + "?only=" + target.id()).attr("title", link.text());
             return;
         }
-        addFigure(step, link.text(), target.is("h3") ? demonstration(target) : copyOf(target));
+        addFigure(step, link, "", target.is("h3") ? demonstration(target) : copyOf(target));
     }
 
-    private void addFigure(Step step, String title, Element content) {
+    private void addFigure(Step step, Element link, String titleSuffix, Element content) {
         Element slide = addSlide(step, "exhibit");
-        slide.appendElement("h2").text(title);
+        Element title = slide.appendElement("h2").text(link.text() + titleSuffix);
+        Element next = link.nextElementSibling();
+        if (next != null && next.hasClass("context")) {
+            title.appendText(" ").appendChild(next.clone());
+        }
         slide.appendElement("figure").appendChild(content);
     }
 

@@ -33,7 +33,7 @@ class SlideDeckTest extends WithPress {
         |===
         |Start |Ask |Show |Do
 
-        |0:00 |Who replies? |<<judge,The judge>> |Try it (5 minutes)
+        |0:00 |[.context]#A _client_ asks.# Who replies? |<<judge,The judge>> [.context]#A _seed_ repeats.# |Try it (5 minutes)
         | 3+|A note.
         |===
 
@@ -69,8 +69,8 @@ class SlideDeckTest extends WithPress {
         assertEquals(
                 List.of(
                         "A morning Echo a payload.",
-                        "Who replies?",
-                        "The judge It fails. 1.java fails Why: n0 replied hello.",
+                        "A client asks. Who replies?",
+                        "The judge A seed repeats. It fails. 1.java fails Why: n0 replied hello.",
                         "5 minutes Try it",
                         "Summary A node replies."),
                 slidesOf(PLAN).stream()
