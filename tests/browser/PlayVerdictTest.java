@@ -84,6 +84,9 @@ class PlayVerdictTest {
             requireText(page, "#verdict", "does not require a node to survive that");
             Object fits = page.locator("#verdict").evaluate("verdict => verdict.scrollHeight <= verdict.clientHeight");
             assertTrue(Boolean.TRUE.equals(fits), "the verdict is cut off");
+
+            play.press(SKIP);
+            requireText(page, "#verdict", "Press Judge for a new verdict");
         }
     }
 
@@ -101,6 +104,13 @@ class PlayVerdictTest {
             page.locator("#actions button:text-is('Remove')").first().dblclick();
             play.press(SKIP);
             assertEquals(3, page.locator("#actions li").count());
+
+            play.press("Start over");
+            page.locator("button:text-is('Send')").dblclick();
+            play.press(NEXT);
+            page.locator("#messages button:text-is('Drop')").first().dblclick();
+            play.press(SKIP);
+            assertEquals(2, page.locator("#actions li").count(), "one request and one drop");
         }
     }
 

@@ -53,14 +53,34 @@ function pick(event) {
 }
 
 /**
- * The second click of a double click would repeat a fault, or remove the action that has moved up under the pointer.
+ * The second click of a double click would repeat an action, or hit the row that has moved up under the pointer.
+ * Only the buttons that step through time can be pressed in quick succession.
  * @param {MouseEvent} event
  */
 function ignoreSecondClick(event) {
-  if (event.detail > 1 && event.target instanceof HTMLButtonElement) {
+  const pressed = event.target instanceof Element ? event.target.closest("button") : null;
+  if (event.detail > 1 && pressed && !pressed.matches(".player *, .steps-ahead")) {
     event.preventDefault();
     event.stopPropagation();
   }
+}
+
+/**
+ * Returns a button that moves ahead in time. Beyond the end of a judged run, the run goes on without its verdict.
+ * @param {Session} session
+ * @param {string} label
+ * @param {() => Promise<void>} step
+ */
+function stepButton(session, label, step) {
+  const stepAndExplain = () => {
+    const verdictBefore = session.state?.verdict;
+    return step().finally(() => {
+      if (verdictBefore && !session.state?.verdict) {
+        byId("verdict").append(element("p", {}, "The run now goes on beyond the part that was judged. Press Judge for a new verdict."));
+      }
+    });
+  };
+  return button(label, () => session.enqueue(stepAndExplain), { class: "steps-ahead" });
 }
 
 async function showPage() {
@@ -69,11 +89,10 @@ async function showPage() {
   const skip = () => session.seek(Math.floor(player.time) + MICROS_PER_SECOND);
   byId("view").append(session.view.element);
   byId("view").addEventListener("pointerdown", pick);
-  byId("faults").addEventListener("click", ignoreSecondClick, { capture: true });
-  byId("actions").addEventListener("click", ignoreSecondClick, { capture: true });
+  document.addEventListener("click", ignoreSecondClick, { capture: true });
   byId("verbs").append(
-    button("Next change", () => session.enqueue(() => goToNextChange(session))),
-    button("Skip 1 s", () => session.enqueue(skip)),
+    stepButton(session, "Next change", () => goToNextChange(session)),
+    stepButton(session, "Skip 1 s", skip),
     button("Start over", () => session.enqueue(() => startOver(session))),
     button("Save as test", () => session.enqueue(() => saveTest(session))),
     button("Judge", () => session.enqueue(() => judge(session)), { class: "primary" }));
