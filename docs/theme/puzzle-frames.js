@@ -122,6 +122,15 @@ function followPuzzleAddress() {
 }
 
 /**
+ * Whether both addresses show the same design, or both its choice of repairs.
+ * @param {PuzzleAddress} one
+ * @param {PuzzleAddress | null} other
+ */
+function isSameScreen(one, other) {
+  return one.name === other?.name && one.design === other.design && (one.view === "repairs") === (other.view === "repairs");
+}
+
+/**
  * Back returns to an earlier level, but takes back no moves of the current one.
  * @param {SavedPositions} positions
  */
@@ -129,7 +138,7 @@ function restorePositions(positions) {
   puzzleFrames.forEach((frame, index) => {
     const start = { name: frame.ownPuzzle, design: 0, checksum: undefined, choices: [] };
     const saved = positions[index] ?? (frame.address && start);
-    if (saved && (saved.name !== frame.address?.name || saved.design !== frame.address.design)) {
+    if (saved && !isSameScreen(saved, frame.address)) {
       frame.restore(saved);
     }
   });

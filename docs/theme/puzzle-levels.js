@@ -29,7 +29,8 @@
  * @property {PuzzleDesign[]} designs the first attempt, and then the repairs
  */
 
-/** @typedef {{name: string, design: number, checksum: string | undefined, choices: number[]}} PuzzleAddress */
+/** @typedef {"repairs" | "explanation" | undefined} PuzzleView what the reader has opened. A shared address leaves it out. */
+/** @typedef {{name: string, design: number, checksum: string | undefined, choices: number[], view?: PuzzleView}} PuzzleAddress */
 
 /** The format's version, the puzzle and the design. An address with moves also has the design's checksum. */
 const PUZZLE_ADDRESS = /^#play2-(\w+)-(\d+)(?:-(\w+)((?:\.\d+)*))?$/;
@@ -133,7 +134,7 @@ function onwardOffers(puzzle, finished, offerRepairs) {
           ? element("a", { href: `index.html#play2-${next.name}-0`, class: isRepairNext ? "" : "primary" },
             `${isRepairNext ? "Skip to" : "Next level"}: ${next.title}`)
           : element("a", { href: "index.html#levels" }, "That was the last level. See them all"),
-        !isInChapter && element("a", { href: `${page}.html` }, `Read chapter ${page}`),
+        !isInChapter && element("a", { href: `${page}.html` }, "Read this puzzle's chapter"),
         element("a", { href: "workshop.html" }, "Do the exercise: ", element("code", {}, `./jbang watch ${exercise}`)))));
 }
 

@@ -10,6 +10,8 @@ class PuzzlePlayer {
   #onLeaveDesign;
   #designIndex = 0;
   #walk;
+  /** @type {PuzzleView} */
+  #view;
   /** Whether the reader has been told that the design is the solution. */
   #isRevealed = false;
   #title = element("p", { class: "puzzle-title" });
@@ -40,7 +42,7 @@ class PuzzlePlayer {
   /**
    * @param {PuzzleData} data
    * @param {(address: PuzzleAddress) => void} onChange gets each new position, except one that is restored
-   * @param {() => void} onLeaveDesign is called before the reader opens another design
+   * @param {() => void} onLeaveDesign is called before the reader opens another design, or the choice of repairs
    */
   constructor(data, onChange, onLeaveDesign) {
     this.#data = data;
@@ -57,7 +59,8 @@ class PuzzlePlayer {
 
   /** @returns {PuzzleAddress} */
   get address() {
-    return { name: this.#data.heading.name, design: this.#designIndex, checksum: this.#design.checksum, choices: this.#walk.choices };
+    const { name } = this.#data.heading;
+    return { name, design: this.#designIndex, checksum: this.#design.checksum, choices: this.#walk.choices, view: this.#view };
   }
 
   get #design() {
@@ -72,14 +75,17 @@ class PuzzlePlayer {
    * Shows a position, and leaves the focus and the scrolling alone.
    * @param {PuzzleAddress} address
    */
-  restore({ design, checksum, choices }) {
+  restore({ design, checksum, choices, view }) {
     const wanted = this.#data.designs.at(design);
     const hasChanged = !wanted || (checksum !== undefined && checksum !== wanted.checksum);
     this.#designIndex = hasChanged ? 0 : design;
     this.#isRevealed = this.#design.kind === "SOLUTION" && !this.#hasChoiceOfRepairs;
     this.#walk = new PuzzleWalk(this.#design.graph, hasChanged ? [] : choices);
+    this.#view = hasChanged ? undefined : view;
     this.#draw();
-    if (hasChanged) {
+    if (this.#view === "repairs") {
+      this.#drawRepairs();
+    } else if (hasChanged) {
       this.#drawNote(PUZZLE_CHANGED);
     } else if (this.#walk.choices.length < choices.length) {
       this.#drawNote(`Move ${this.#walk.choices.length + 1} of this link is not possible. Go on from here, or start again.`);
@@ -98,7 +104,7 @@ class PuzzlePlayer {
 
   /** @param {number} design */
   #open(design) {
-    if (design !== this.#designIndex) {
+    if (design !== this.#designIndex || this.#view === "repairs") {
       this.#onLeaveDesign();
     }
     this.follow({ name: this.#data.heading.name, design, checksum: undefined, choices: [] });
@@ -114,6 +120,7 @@ class PuzzlePlayer {
   /** @param {number[]} choices */
   #go(choices) {
     this.#walk = new PuzzleWalk(this.#design.graph, choices);
+    this.#view = undefined;
     this.#drawKeepingFocus();
     this.#onChange(this.address);
   }
@@ -157,6 +164,11 @@ class PuzzlePlayer {
       this.#open(this.#data.designs.findIndex(design => design.kind === "SOLUTION"));
       return;
     }
+    this.#onLeaveDesign();
+    this.follow({ ...this.address, view: "repairs" });
+  }
+
+  #drawRepairs() {
     this.#goal.textContent = "Which change repairs this?";
     this.#title.textContent = `Stage ${this.#data.heading.stage}`;
     this.#situation.textContent = `Only one of them is right. Choose one, and attack it to find out. ${spoilerWarning(this.#data)}`;
@@ -167,8 +179,6 @@ class PuzzlePlayer {
     this.#repairs.hidden = false;
     this.#body.hidden = true;
     this.#tools.hidden = true;
-    this.#drawNote("");
-    this.#goToGoal();
   }
 
   #judgeClaim() {
@@ -302,15 +312,29 @@ class PuzzlePlayer {
   /** @param {PuzzleVerdict} verdict */
   #winNotice({ story, rule }) {
     const { explanation } = this.#design;
+    const answer = element("details", this.#view === "explanation" ? { open: "" } : {},
+      element("summary", {}, "Which line is at fault?"),
+      explanation !== "" && element("p", {}, withCode(explanation)),
+      element("p", {}, "The rule that you broke: ", element("span", { class: "puzzle-rule" }, ruleWithLinks(rule))),
+      element("p", {}, "To share your moves, copy this page's address."));
+    answer.addEventListener("toggle", () => answer.isConnected && this.#shareFolding(answer.open));
     return element("div", { class: "puzzle-verdict" },
       element("p", {}, element("b", {}, `✓ You win in ${counted(this.#walk.moves.length, "move")}. `),
         element("span", { class: "puzzle-story" }, withCode(story))),
       !solvedLevels.has(levelKey(this.#data, this.#design))
         && element("p", { class: "puzzle-unticked" }, "To get this level's tick, undo the last move and make it yourself."),
-      element("details", {}, element("summary", {}, "Which line is at fault?"),
-        explanation !== "" && element("p", {}, withCode(explanation)),
-        element("p", {}, "The rule that you broke: ", element("span", { class: "puzzle-rule" }, ruleWithLinks(rule))),
-        element("p", {}, "To share your moves, copy this page's address.")));
+      answer);
+  }
+
+  /**
+   * A slide's other window must unfold the answer too.
+   * @param {boolean} isOpen
+   */
+  #shareFolding(isOpen) {
+    if (isOpen !== (this.#view === "explanation")) {
+      this.#view = isOpen ? "explanation" : undefined;
+      this.#onChange(this.address);
+    }
   }
 
   /** An ending that is no win may still have broken a rule of the task. */

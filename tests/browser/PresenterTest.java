@@ -131,6 +131,22 @@ class PresenterTest {
                 .waitFor();
     }
 
+    @Test
+    void anAnswerUnfoldsAndFoldsInBothWindows(Page projector) {
+        Page notes = openNotes(projector, visitor.address(DECK));
+        String puzzle = "iframe[src^='3c.html'][src$=puzzle]";
+        FrameLocator spoken = show(notes, puzzle);
+        FrameLocator projected = projector.frameLocator(puzzle);
+        for (int move = 0; move < 3; move++) {
+            spoken.locator("button:text-is('Show me')").press("Enter");
+        }
+
+        spoken.locator(".puzzle-verdict summary").press("Enter");
+        projected.locator(".puzzle-verdict details[open]").waitFor();
+        projected.locator(".puzzle-verdict summary").press("Enter");
+        spoken.locator(".puzzle-verdict details:not([open])").waitFor();
+    }
+
     private static FrameLocator show(Page window, String frame) {
         Locator slide = window.locator("section:has(" + frame + ")");
         slide.evaluate("slide => location.hash = [...slide.parentElement.children].indexOf(slide) + 1");

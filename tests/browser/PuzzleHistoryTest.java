@@ -83,6 +83,8 @@ class PuzzleHistoryTest {
         puzzle.getByText("Other repairs").click();
         puzzle.getByText("Back to the first attempt").click();
         StaticHost.goBack(page);
+        puzzle.getByText("Which change repairs this?").waitFor();
+        StaticHost.goBack(page);
         puzzle.getByText("Repair:").waitFor();
         StaticHost.goBack(page);
         puzzle.getByText("Stage 3c · Lose a value").waitFor();
