@@ -16,7 +16,8 @@ final class SkipAMessage extends Puzzle {
         narrate(Logs::tellSkip);
         legend(Logs.LEGEND);
 
-        situation("n0 uses the even offsets, and n1 the odd ones. The consumer has one poll.");
+        situation("n0 uses the even offsets, and n1 the odd ones. A node passes its new messages on in a batch,"
+                + " called a sync. The consumer has one poll.");
         Action subscribe = Logs.consumer(this);
         client("Producer", "n0", send(10), send(30));
         client("Producer", "n1", send(20));
@@ -32,6 +33,8 @@ final class SkipAMessage extends Puzzle {
                         "`tailMap(offset)` returns all that n0 has, although n1 may still use or send a lower offset.");
 
         playRepairsIn(withWatermarks());
+        introduceRepairs("A poll returns only the offsets below `watermark()`. Each send adds one to a node's `counter`"
+                + " or `clock`, which gives the offset. `promisedTime` is the peer's clock in its latest sync.");
         temptingRepair("Hold new messages back for half a second", "docs/puzzles/nodes/5c-holds-back.java")
                 .level("Slip under the watermark")
                 .code("SendOk append(", "void store(", "long watermark(", "List<Entry> page(")
@@ -46,11 +49,11 @@ final class SkipAMessage extends Puzzle {
                 .hint("n1 will use no offset below the watermark any more. Will n0?")
                 .explain("`watermark()` considers only the peer. n0's own `counter` is behind, so its next offset is"
                         + " below the watermark.");
-        solution("Stop at the lowest clock", "challenges/variants/5c-watermark.java")
+        solution("Catch up with the peer's clock, and stop there", "challenges/variants/5c-watermark.java")
                 .code("private SyncOk receiveSync(", "private long watermark(", "List<Entry> page(")
                 .change("private SyncOk receiveSync(", "private long watermark(")
-                .explain("The watermark waits for every clock, including the node's own, so no message can appear"
-                        + " below it.");
+                .explain("n1 will use no offset below the watermark, because its clock has passed them. Nor will n0,"
+                        + " because `receiveSync` moves n0's own `clock` forward to n1's.");
     }
 
     private static Setup withWatermarks() {

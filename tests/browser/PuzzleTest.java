@@ -220,10 +220,20 @@ class PuzzleTest {
         page.getByText("Nothing breaks this").click();
         assertTrue(page.textContent(".puzzle-verdict").contains("proves nothing"), "claims too much for the solution");
         assertTrue(page.locator(".puzzle-onward :focus").count() == 1, "loses the focus");
-        assertTrue(page.getByText("Read chapter 3c").count() == 0, "offers the chapter that it is in");
+        assertTrue(page.getByText("Read this puzzle's chapter").count() == 0, "offers the chapter that it is in");
         page.getByText("Next level: Miss an add").click();
         page.getByText("Make the final read at n1 miss an add.").waitFor();
         assertTrue(!page.isVisible("[data-puzzle]"), "links to the source of another puzzle");
+    }
+
+    @Test
+    void aLogShowsTheGapBetweenTwoOffsets(Page page) {
+        page.navigate(visitor.address("index.html") + "#play2-SkipAMessage-0");
+        page.getByLabel("Producer at n0").click();
+        page.getByLabel("Producer at n0").click();
+
+        List<String> offsets = page.locator(".log-table [scope=col]").allTextContents();
+        assertTrue(offsets.subList(1, 4).equals(List.of("2", "3", "4")), "the columns are " + offsets);
     }
 
     @Test

@@ -73,6 +73,18 @@ class ReportTest {
                 .click();
     }
 
+    @Test
+    @FullRun
+    void aPassingLogOpensOnASuccessAndNamesTheFieldsOfItsCells(Page page) throws IOException, InterruptedException {
+        List<String> run = List.of("5c", "--time-limit=2", "--rate=20", "--seed=1");
+        open(page, Reports.make(Visitor.ROOT, "log", run));
+
+        assertTrue(!page.textContent("#details").contains("restart"), page.textContent("#details"));
+        assertTrue(rowsWith(page, "invokes a restart of this client").count() > 0, "has no restart of a client");
+        page.locator(".player input[type=range]").press("End");
+        assertTrue(page.locator(".log-table caption").first().textContent().contains("each cell: "), "has no key");
+    }
+
     private static void choose(Page page, String select, String label) {
         page.locator(select).selectOption(new SelectOption().setLabel(label));
     }

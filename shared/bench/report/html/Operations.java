@@ -1,6 +1,7 @@
 package bench.report.html;
 
 import static bench.report.html.RunData.NONE;
+import static bench.run.OperationCounts.CLIENT_CRASH;
 
 import bench.history.History;
 import bench.history.Op;
@@ -22,7 +23,7 @@ final class Operations {
     Operations(History<?> history, Pool<String> texts) {
         for (Operation<?> operation : history.operations()) {
             Op<?> invocation = operation.invocation();
-            if (invocation.index() >= history.finalPhase() && invocation.f().equals("crash")) {
+            if (invocation.index() >= history.finalPhase() && invocation.f().equals(CLIENT_CRASH)) {
                 continue; // This is no fault. It only opens a fresh client for a log's final polls.
             }
             Op<?> completion = operation.completion();
@@ -53,6 +54,9 @@ final class Operations {
 
     /** Returns, for example, {@code broadcast 702}. */
     private static String describe(Op<?> line) {
+        if (line.f().equals(CLIENT_CRASH)) {
+            return "a restart of this client";
+        }
         var words = new StringJoiner(" ").add(line.f());
         JsonNode action = Json.MAPPER.valueToTree(line.action());
         for (JsonNode value : action) {

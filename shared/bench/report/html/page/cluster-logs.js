@@ -29,6 +29,25 @@ function logOf({ name, isCollection }) {
   return LOG_NAME.test(log) ? log : "";
 }
 
+/**
+ * Adds the unused indexes between these, if the table has room for all of them.
+ * @param {number[]} indexes in ascending order
+ */
+function withGaps(indexes) {
+  const length = indexes.length === 0 ? 0 : indexes[indexes.length - 1] - indexes[0] + 1;
+  return length <= MAX_LOG_COLUMNS ? Array.from({ length }, (_, position) => indexes[0] + position) : indexes;
+}
+
+/**
+ * A cell shows only a record's values, so this names its fields. An entry with a term shows its command instead.
+ * @param {string} entry
+ */
+function cellKey(entry) {
+  const names = entry.startsWith('{"') ? jsonFields(entry).map(([name]) => name) : [];
+  const needsKey = names.length > 0 && !names.some(name => TERM_NAMES.has(name));
+  return needsKey ? ` (each cell: ${names.join(", ").replaceAll('"', "")})` : "";
+}
+
 class ClusterLogs {
   /**
    * @param {Run} run
@@ -49,13 +68,15 @@ class ClusterLogs {
     const copies = nodes.map(node => this.#copy(name, node));
     const snapshotEnds = copies.filter(copy => copy.firstIndex > 1).map(copy => copy.firstIndex - 1);
     const used = new Set([...snapshotEnds, ...copies.flatMap(copy => copy.entries.slice(-MAX_LOG_COLUMNS).map(entry => entry.index))]);
-    const indexes = [...used].sort((a, b) => a - b).slice(-MAX_LOG_COLUMNS);
+    const indexes = withGaps([...used].sort((a, b) => a - b).slice(-MAX_LOG_COLUMNS));
     while (indexes.length < MIN_LOG_COLUMNS) {
       indexes.push(Math.max(...copies.map(copy => copy.firstIndex), ...indexes.map(index => index + 1)));
     }
     const hasCommits = copies.some(copy => copy.commitIndex !== NONE);
+    const sample = copies.flatMap(copy => copy.entries).at(0);
     return element("table", { class: hasCommits ? "log-table with-commits" : "log-table" },
-      element("caption", {}, group !== "" && `group ${group}: `, name, hasCommits && " (underlined if committed)",
+      element("caption", {}, group !== "" && `group ${group}: `, name, sample !== undefined && cellKey(this.run.texts[sample.text]),
+        hasCommits && " (underlined if committed)",
         nodes.some(node => Number.isFinite(node.watermark)) && " (the bar is the watermark)"),
       element("tr", {}, ["index", ...indexes].map(heading => element("th", { scope: "col" }, String(heading)))),
       copies.map(copy => element("tr", {},

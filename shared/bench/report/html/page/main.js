@@ -36,7 +36,8 @@ function showExplorer(explorer) {
   list.show(explorer.shown);
   explorer.on("filter", () => list.show(explorer.shown));
 
-  explorer.select(run.culprits[0] ?? run.operations[0]?.invoked ?? 0);
+  const firstSuccess = run.operations.find(operation => operation.outcome === "ok");
+  explorer.select(run.culprits[0] ?? (firstSuccess ?? run.operations[0])?.invoked ?? 0);
   diagram.focusOnSelection();
 }
 
