@@ -84,7 +84,7 @@ class PuzzleHistoryTest {
         puzzle.getByText("Back to the first attempt").click();
         StaticHost.goBack(page);
         puzzle.getByText("Which change repairs this?").waitFor();
-        StaticHost.goBack(page);
+        page.goBack(); // The choice has the address of the design that it was opened from.
         puzzle.getByText("Repair:").waitFor();
         StaticHost.goBack(page);
         puzzle.getByText("Stage 3c · Lose a value").waitFor();
