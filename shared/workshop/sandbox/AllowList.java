@@ -108,6 +108,8 @@ final class AllowList {
                             + "|valueToTree|writer(For|WithDefaultPrettyPrinter)?|writeValue(AsBytes|AsString)?"
                             + "|forType|with(out)?(Features)?|withDefaultPrettyPrinter|isEnabled"
                             + "|default(DateFormat|Locale|TimeZone)"),
+            // A node may not write a serializer, to which Jackson would hand whatever a library's getters return.
+            new Rule("tools.jackson.databind.ser.std", "ToStringSerializer", NONE),
             new Rule("tools.jackson.databind.type", "TypeFactory", "construct(Array|Collection|Map|Parametric)Type"),
             new Rule("tools.jackson.databind(.type)?", "(Java|Array|Collection|Map)Type", NONE),
             new Rule("tools.jackson.databind.annotation", "Json(Deserialize|Naming|Serialize)", NONE),

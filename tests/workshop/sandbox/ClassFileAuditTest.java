@@ -93,6 +93,8 @@ class ClassFileAuditTest {
                 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
                 record Page(@JsonDeserialize(as = TreeSet.class) Set<Long> offsets, @JsonRawValue String lastValue) {}
 
+                record Sum(@JsonSerialize(using = tools.jackson.databind.ser.std.ToStringSerializer.class) long value) {}
+
                 void convert(JsonNode json) {
                     ObjectMapper mapper = node.Json.MAPPER.rebuild()
                             .changeDefaultPropertyInclusion(all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
@@ -259,6 +261,7 @@ class ClassFileAuditTest {
                 "@com.fasterxml.jackson.annotation.JacksonAnnotationsInside @interface A {} | JacksonAnnotationsInside",
                 "class A { Object a = node.Json.MAPPER.rebuild().changeDefaultVisibility(null); } | DefaultVisibility",
                 "class A { Object a = node.Json.MAPPER.rebuild().addMixIn(null, null); } | addMixIn",
+                "abstract class A extends tools.jackson.databind.ValueSerializer<Object> {} | ValueSerializer",
                 "class A { A(java.net.URI uri) throws Exception { uri.toURL(); } } | java.net.URI.toURL",
                 "class A { Object a = java.sql.DriverManager.getDrivers(); } | java.sql.DriverManager",
                 "class A { Object a = node.Json.MAPPER.getTypeFactory().constructFromCanonical(null); } |"
