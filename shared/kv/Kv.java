@@ -23,7 +23,7 @@ public final class Kv<V> {
     /** Sequential: one order of all operations, and each client's own in it; what a client reads may be old. */
     public static final String SEQ = "seq-kv";
 
-    /** Eventually consistent: of two writes the last one wins, by clocks that may disagree. */
+    /** Two replicas that never merge. A random one serves each request, so a read may miss a write for ever. */
     public static final String LWW = "lww-kv";
 
     private record Read(String key) implements Request<ReadOk> {}

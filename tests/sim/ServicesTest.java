@@ -381,19 +381,16 @@ class ServicesTest {
     // ---- lww-kv ----
 
     @Test
-    void lwwKvMayMissAWriteAndConverges() {
+    void lwwKvKeepsAWriteOnOneReplicaForEver() {
         var store = fresh(Kv.LWW);
-        var other = fresh(Kv.LWW);
         cluster.execute(() -> {
-            int missed = 0;
-            for (int i = 1; i <= 100; i++) {
-                store.write("x", i);
-                if (!other.read("x").equals(Optional.of(i))) missed++;
+            store.write("x", 1);
+            for (int round = 0; round < 3; round++) {
+                long missed = IntStream.range(0, 100)
+                        .filter(_ -> store.read("x").isEmpty())
+                        .count();
+                assertTrue(missed > 30 && missed < 70, missed + " of 100 reads missed the write");
             }
-            assertTrue(missed > 5 && missed < 95, missed + " of 100 reads missed the last write");
-            for (int i = 0; i < 50; i++) other.read("x");
-            var last = other.read("x");
-            for (int i = 0; i < 50; i++) assertEquals(last, store.read("x"));
         });
     }
 

@@ -8,87 +8,44 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Two replicas that exchange what they have now and then; of two writes the one with the later Lamport time wins. */
+/**
+ * Two replicas, of which a random one serves each request. They never merge. Maelstrom's documentation says that they
+ * do, but {@code Eventual} in its {@code service.clj} discards the merge that it computes.
+ */
 public final class LwwKvService extends KvService {
-    private record Version(long time, JsonNode value) {}
-
-    private static final class Replica {
-        private final Map<JsonNode, Version> versions = new HashMap<>();
-        private long clock;
-
-        private Replica copy() {
-            var copy = new Replica();
-            copy.versions.putAll(versions);
-            copy.clock = clock;
-            return copy;
-        }
-
-        private JsonNode value(JsonNode key) {
-            var version = versions.get(key);
-            return version == null ? null : version.value;
-        }
-
-        private void put(JsonNode key, JsonNode value) {
-            versions.put(key, new Version(clock++, value));
-        }
-
-        /** Takes over what {@code other} has newer; of two versions of the same time {@code other}'s. */
-        private void merge(Replica other) {
-            clock = Math.max(clock, other.clock);
-            other.versions.forEach((key, theirs) -> versions.merge(key, theirs, (a, b) -> b.time >= a.time ? b : a));
-        }
-    }
-
-    private final List<Replica> replicas = List.of(new Replica(), new Replica());
+    private final List<Map<JsonNode, JsonNode>> replicas = List.of(new HashMap<>(), new HashMap<>());
     private final Choice choice;
 
-    /** @param random decides who learns from whom, and who serves */
+    /** @param random decides which replica serves a request */
     public LwwKvService(RandomGenerator random) {
-        this((ways, effect) -> random.nextInt(2) | random.nextInt(2) << 1 | random.nextInt(2) << 2);
+        this((ways, _) -> random.nextInt(ways));
     }
 
-    /** @param choice as above; the bits of its number are source, target and server */
+    /** @param choice decides which replica serves a request */
     public LwwKvService(Choice choice) {
         this.choice = choice;
     }
 
-    /** Lets one replica learn from another, or from itself, and gives the one that serves the request. */
-    private Replica draw() {
-        int way = choice.among(8, this::effect);
-        exchange(replicas, way);
-        return replicas.get(way >> 2);
-    }
-
-    private static void exchange(List<Replica> replicas, int way) {
-        var source = replicas.get(way & 1);
-        var target = replicas.get(way >> 1 & 1);
-        if (source != target) target.merge(source);
-    }
-
-    /** What the server will know, and then the other one. Which of the two it is makes no difference. */
-    private List<Object> effect(int way) {
-        var after = replicas.stream().map(Replica::copy).toList();
-        exchange(after, way);
-        var server = after.get(way >> 2);
-        var other = after.get(1 - (way >> 2));
-        return List.of(server.versions, server.clock, other.versions, other.clock);
+    /** While the replicas are equal, it makes no difference which one serves. */
+    private Map<JsonNode, JsonNode> chooseReplica() {
+        return replicas.get(choice.among(replicas.size(), index -> new HashMap<>(replicas.get(index))));
     }
 
     @Override
     JsonNode read(String client, JsonNode key) {
-        return draw().value(key);
+        return chooseReplica().get(key);
     }
 
     @Override
     void write(String client, JsonNode key, JsonNode value) {
-        draw().put(key, value);
+        chooseReplica().put(key, value);
     }
 
     /** Creates no key, whatever is asked. */
     @Override
     void cas(String client, Cas cas) {
-        var replica = draw();
-        new Cas(cas.key(), cas.from(), cas.to(), false).require(replica.value(cas.key()));
+        Map<JsonNode, JsonNode> replica = chooseReplica();
+        new Cas(cas.key(), cas.from(), cas.to(), false).require(replica.get(cas.key()));
         replica.put(cas.key(), cas.to());
     }
 
@@ -97,7 +54,7 @@ public final class LwwKvService extends KvService {
         var state = new TreeMap<String, JsonNode>();
         for (int i = 0; i < replicas.size(); i++) {
             String replica = "replica" + i;
-            replicas.get(i).versions.forEach((key, version) -> state.put(replica + "[" + key + "]", version.value));
+            replicas.get(i).forEach((key, value) -> state.put(replica + "[" + key + "]", value));
         }
         return state;
     }
