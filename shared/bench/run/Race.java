@@ -24,9 +24,13 @@ public record Race(long firstSeed, int simulated, int inRealTime, Proof proof, S
     private static final String CONTENTION = "--faults contention ";
     private static final String FOUR_CLIENTS = " --concurrency 4n";
 
-    /** Faults end before the final reads. A latency stays, so it reorders what a program sends for such a read. */
-    private static final String JITTERY_ADDS =
-            CONTENTION + "--latency 5 --latency-dist uniform --rate 50 --time-limit 0.2 --nemesis=";
+    private static final String FEW_ADDS = "--rate 50 --time-limit 0.2 --nemesis=";
+
+    /**
+     * Faults end before the final reads. A latency stays, so it reorders what a program sends for such a read. Together
+     * with contention, it would exceed the task's longest delay.
+     */
+    private static final String JITTER = "--latency 30 --latency-dist uniform ";
 
     private static final String PARTITIONED_ADDS = CONTENTION + "--rate 50 --time-limit 3 --nemesis-interval 0.5";
 
@@ -48,9 +52,11 @@ public record Race(long firstSeed, int simulated, int inRealTime, Proof proof, S
 
     /** The next add repairs most damage to a counter, so a run's last burst matters most, and the runs are short. */
     static final List<Race> COUNTER = List.of(
-            new Race(201, 0, 10, JITTERY_ADDS),
+            new Race(201, 0, 6, CONTENTION + FEW_ADDS),
+            new Race(207, 0, 4, JITTER + FEW_ADDS),
             new Race(211, 0, 2, PARTITIONED_ADDS),
-            new Race(213, 0, 10, Proof.OVERLAP, JITTERY_ADDS + FOUR_CLIENTS),
+            new Race(213, 0, 7, Proof.OVERLAP, CONTENTION + FEW_ADDS + FOUR_CLIENTS),
+            new Race(220, 0, 3, Proof.OVERLAP, JITTER + FEW_ADDS + FOUR_CLIENTS),
             new Race(223, 0, 2, Proof.OVERLAP, PARTITIONED_ADDS + FOUR_CLIENTS),
             new Race(225, 0, 1, "--latency 200 --rate 3 --time-limit 2 --nemesis="));
 

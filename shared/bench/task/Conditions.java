@@ -31,6 +31,9 @@ public record Conditions(
     /** The same in every stage before 8 that has partitions. */
     private static final Duration LONGEST_PARTITION = Duration.ofSeconds(90);
 
+    /** The most operations of a run in which every message is late. */
+    private static final int FEW_REQUESTS = 40;
+
     /** What happens once the load is over. */
     public enum Ending {
         NOTHING,
@@ -81,9 +84,17 @@ public record Conditions(
                 && run.serviceTime().equals(official.serviceTime())
                 && faults.containsAll(run.faults())
                 && (!run.partition() || longestPartitionOf(run).compareTo(longestPartition) <= 0)
-                && (delayMillis(run, official) <= longestDelay.toMillis() || isStress())
+                && (allowDelays(run, official) || isStress())
                 && run.concurrency() <= clientsPerNode * run.nodeCount()
                 && run.timeLimit().compareTo(longestLoad) <= 0;
+    }
+
+    private boolean allowDelays(Options run, Options official) {
+        boolean isEveryMessageLate =
+                run.latencyDist() == Options.LatencyDist.CONSTANT && run.latencyMillis() > official.latencyMillis();
+        double requests = run.rate() * run.timeLimit().toMillis() / 1000;
+        return delayMillis(run, official) <= longestDelay.toMillis()
+                && (!isEveryMessageLate || requests <= FEW_REQUESTS);
     }
 
     /** The nemesis draws a length of up to twice its interval. */

@@ -53,15 +53,10 @@ class ConditionsTest {
 
         for (Plan plan : List.of(simulated, simulated.drawnRuns(1), plan(stage, false))) {
             for (Trial run : runs(plan)) {
-                Options options = plan.request().isSimulated() ? run.options() : withoutJitter(run.options());
+                Options options = run.options();
                 assertTrue(Stage.taskOf(stage).conditions().allow(options, official), options::toString);
             }
         }
-    }
-
-    /** A program's runs may add up to 10 ms, as docs/other-languages.adoc says. */
-    private static Options withoutJitter(Options run) {
-        return run.latencyMillis() <= 5 ? run.delayedBy(0, run.latencyDist()) : run;
     }
 
     @ParameterizedTest
@@ -107,10 +102,11 @@ class ConditionsTest {
     void aRunBeyondAnyOfThemIsNotAllowed() {
         Stage counter = Stage.find("4").orElseThrow();
         List<String> beyond = List.of(
-                "--latency 201",
+                "--latency 201 --rate 1",
+                "--latency 50 --rate 40",
                 "--latency 101 --latency-dist uniform",
                 "--latency 1 --latency-dist exponential",
-                "--latency 1 --faults contention",
+                "--latency 1 --faults contention --rate 1",
                 "--faults loss",
                 "--concurrency 17n",
                 "--node-count 4",

@@ -62,7 +62,7 @@ class PlanTest {
                 .filter(trial -> trial.options().latencyMillis() > 0)
                 .count();
 
-        assertEquals(21, runsWithLatency);
+        assertEquals(8, runsWithLatency);
     }
 
     /** Otherwise it is luck whether two requests reach one process within a millisecond. */
