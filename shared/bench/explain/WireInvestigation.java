@@ -34,7 +34,7 @@ public final class WireInvestigation {
                 finding,
                 Optional.empty(),
                 QuotedLines.NONE,
-                failure.trial().options().wire().note());
+                failure.trial().options().note());
         var explanation =
                 diagnosis.explanation(new Heading(subject, failure.seed(), replay, null, overrun), FieldTable.EMPTY);
         return new Found(explanation, failure.outcome(), trace, failure, Optional.empty());

@@ -33,6 +33,13 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
     private static final double QUIET_SECONDS = 10;
     private static final double MIN_SECONDS = 0.001;
     private static final int MAX_KEYS = 4;
+
+    /** The first small runs keep Maelstrom's values, so that a bug which needs no others fails a plainer run. */
+    private static final int REGULAR_RUNS = 12;
+
+    /** This is odd, so that both official runs of a stage get their turn. */
+    private static final int SCATTER_EVERY = 3;
+
     private static final MathContext TWO_DIGITS = new MathContext(2);
 
     /** Each order of magnitude in it is equally likely. */
@@ -75,7 +82,8 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
         RandomGenerator random = new Randomness(seed).stream("small run"); // Another name would change every run.
         Trial base = official.get((int) (seed % official.size()));
         Load ranges = load.apply(base.options());
-        double operations = ranges.operations().at((Math.floorMod(seed - firstSeed, count) + 1.0) / count);
+        int position = Math.floorMod(seed - firstSeed, count) + 1;
+        double operations = ranges.operations().at((double) position / count);
         double rate = ranges.rate().draw(random);
         double seconds = Math.min(operations / rate, ranges.maxSeconds());
         RunOptions options = given.with("--rate " + rounded(rate) + " --time-limit " + duration(seconds));
@@ -92,7 +100,8 @@ record DrawnRuns(long firstSeed, int count, Function<Options, Load> load, Option
             options = options.with(hasPartitions ? "--nemesis=partition" : "--nemesis=");
         }
         if (setting.isEmpty()) {
-            return options;
+            boolean isScattered = position > REGULAR_RUNS && position % SCATTER_EVERY == 0;
+            return isScattered ? Row.scattered(options, base) : options;
         }
         options = withClients(options, setting.get(), base, random);
         double connectedSeconds = QUIET_SECONDS + (hasPartitions ? 0 : seconds);

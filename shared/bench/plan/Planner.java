@@ -100,16 +100,20 @@ public final class Planner {
                 .map(row -> new RunSeries(row, true, seeds, _ -> trial, _ -> request.options()));
     }
 
-    /** The options of a small run vary with those of an exercise, so any run that is as small counts as one. */
+    /**
+     * The options of a small run vary with those of an exercise, so any run that is as small counts as one. A run with
+     * regular values proves no more than it would with scattered ones.
+     */
     private boolean makes(Row row, long seed) {
         if (seed < row.firstSeed() || seed >= row.nextSeed()) {
             return false;
         }
         RunOptions rules = request.options().rules();
         RunOptions ofRow = row.shape().options(seed, rules, trials(rules));
+        Trial trial = request.trials().getFirst();
         return row.kind() == RunKind.SMALL
                 ? operations(request.options()) <= ROUNDING * operations(ofRow)
-                : ofRow.isSameAs(request.options());
+                : Row.scattered(ofRow, trial).isSameAs(Row.scattered(request.options(), trial));
     }
 
     private double operations(RunOptions given) {

@@ -3,6 +3,7 @@ package bench.plan;
 import bench.run.Proof;
 import bench.run.RunOptions;
 import bench.run.Trial;
+import bench.workload.Numbering;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -24,6 +25,18 @@ public record Row(RunKind kind, long firstSeed, int simulated, int inRealTime, P
     /** Creates a row with the same options for every seed. */
     Row(RunKind kind, long firstSeed, int simulated, int inRealTime, Proof proof, String options) {
         this(kind, firstSeed, simulated, inRealTime, proof, (_, given, _) -> given.with(options));
+    }
+
+    /** Returns the options with scattered values, if the workload of the official run has values. */
+    static RunOptions scattered(RunOptions options, Trial official) {
+        boolean hasValues = official.workload().specificOptions().contains(Numbering.OPTION);
+        return hasValues ? options.with(Numbering.OPTION + " scattered") : options;
+    }
+
+    /** Returns this row with scattered values in every run. */
+    Row scattered() {
+        Shape changed = (seed, given, official) -> scattered(shape.options(seed, given, official), official.getFirst());
+        return new Row(kind, firstSeed, simulated, inRealTime, proof, changed);
     }
 
     int count(boolean isSimulated) {

@@ -55,7 +55,9 @@ public final class RunKinds {
                 .isPresent();
         var rows = new ArrayList<Row>();
         // A program gets one short run in place of the many small ones, which take too long in real time.
-        rows.add(new Row(SMALL, 99, 0, 1, SHORT_RUN, "--time-limit 2"));
+        var shortRun = new Row(SMALL, 99, 0, 1, SHORT_RUN, "--time-limit 2");
+        var wireRuns = new WireRuns(stage);
+        rows.add(wireRuns.includePrograms() ? shortRun : shortRun.scattered());
         rows.add(new Row(
                 TARGETED,
                 100,
@@ -68,7 +70,7 @@ public final class RunKinds {
         int usualSeeds = stage.isStressed() ? 3 : MANY_SEEDS;
         rows.add(official(stage.tuning().map(Stage.Tuning::officialSeeds).orElse(usualSeeds)));
         if (stage.task().isPresent()) {
-            rows.addAll(new WireRuns(stage).rows());
+            rows.addAll(wireRuns.rows());
         }
         stage.stressRuns().ifPresent(_ -> rows.add(stress(stage.stressRuns())));
         return List.copyOf(rows);

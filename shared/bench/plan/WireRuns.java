@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * The rows in which messages arrive as under Maelstrom, with the keys of large objects in another order. A simulated
- * node gets them late in its check, so that a bug which does not need that fails a simpler run first.
+ * node gets them late in its check, so that a bug which does not need that fails a simpler run first. Their values are
+ * scattered too, which takes those beyond the small runs, and to programs.
  */
 record WireRuns(Stage stage) {
     private static final String WIRE = Arguments.WIRE + " maelstrom";
@@ -29,13 +30,21 @@ record WireRuns(Stage stage) {
     private static final int CROWD_RATE = 3_000;
 
     List<Row> rows() {
+        return withRegularValues().stream().map(Row::scattered).toList();
+    }
+
+    /** A lone node without final reads only echoes. In real time, such a run would add a fifth to its check. */
+    boolean includePrograms() {
+        Trial official = stage.lastOfficialRun();
+        return official.options().nodeCount() > 1 || official.hasQuietPeriod();
+    }
+
+    private List<Row> withRegularValues() {
         int budget = stage.tuning().map(tuning -> tuning.budget().operations()).orElse(0);
         int operations = Math.max(MIN_OPERATIONS, (int) (SHARE * budget));
         int rate = operations / SECONDS;
         var rows = new ArrayList<Row>();
-        Trial official = stage.lastOfficialRun();
-        // A lone node without final reads only echoes. In real time, this run would add a fifth to its check.
-        if (official.options().nodeCount() > 1 || official.hasQuietPeriod()) {
+        if (includePrograms()) {
             rows.add(new Row(TARGETED, 480, 0, 1, SAFETY, steady(Math.min(rate, MAX_RATE_IN_REAL_TIME))));
         }
         if (stage.tuning().isEmpty()) {

@@ -1,6 +1,7 @@
 package bench.regression;
 
 import bench.run.Arguments;
+import bench.workload.Numbering;
 import bench.workload.Options;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -26,6 +27,7 @@ final class OptionLine {
             "--key-count",
             "--max-txn-length",
             "--max-writes-per-key",
+            Numbering.OPTION,
             "--nemesis",
             "--nemesis-interval",
             "--faults");
@@ -72,6 +74,7 @@ final class OptionLine {
         values.put("--key-count", number(options.keyCount()));
         values.put("--max-txn-length", number(options.maxTxnLength()));
         values.put("--max-writes-per-key", number(options.maxWritesPerKey()));
+        values.put(Numbering.OPTION, options.numbering().name().toLowerCase(Locale.ROOT));
         values.put(Arguments.DISK_QUOTA, number(options.diskQuotaKib()));
         values.put(Arguments.WIRE, options.wire().name().toLowerCase(Locale.ROOT));
         values.put(Arguments.COMMIT_INTERVAL, number(options.commitIntervalMillis()));

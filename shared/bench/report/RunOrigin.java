@@ -6,6 +6,7 @@ import bench.plan.RunKind;
 import bench.run.Simulation;
 import bench.run.Stage;
 import bench.task.Conditions;
+import bench.workload.Numbering;
 import bench.workload.Options;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +86,9 @@ public final class RunOrigin {
         }
         if (run.maxWritesPerKey() != official.maxWritesPerKey()) {
             differences.add("up to " + Plural.count(run.maxWritesPerKey(), "write") + " per key");
+        }
+        if (run.numbering() == Numbering.SCATTERED) {
+            differences.add("scattered values");
         }
         if (run.commitIntervalMillis() > 0) {
             differences.add("commits every " + run.commitIntervalMillis() + " ms");

@@ -1,5 +1,6 @@
 package bench.run;
 
+import bench.workload.Numbering;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import bench.workload.Options.Topology;
@@ -35,7 +36,8 @@ public final class Arguments {
     public static final String SERVICE_TIME = "--service-time";
 
     /** The options that Maelstrom does not have, apart from {@code --faults}. */
-    public static final List<String> NOT_IN_MAELSTROM = List.of(DISK_QUOTA, WIRE, COMMIT_INTERVAL, SERVICE_TIME);
+    public static final List<String> NOT_IN_MAELSTROM =
+            List.of(DISK_QUOTA, WIRE, COMMIT_INTERVAL, SERVICE_TIME, Numbering.OPTION);
 
     public static final int MOST_THREADS = 10_000;
 
@@ -142,6 +144,14 @@ public final class Arguments {
             description = "Number of writes after which clients move on to a new key.")
     @Range(least = 1, most = Integer.MAX_VALUE)
     private int maxWritesPerKey = 16;
+
+    @Option(
+            names = Numbering.OPTION,
+            paramLabel = "FORM",
+            description = "The clients' keys and values: `regular`, which are small and count up as in Maelstrom, or"
+                    + " `scattered`, which are larger, have gaps and come in no order.",
+            converter = NumberingName.class)
+    private Numbering numbering = Numbering.REGULAR;
 
     @Option(
             names = DISK_QUOTA,
@@ -321,6 +331,7 @@ public final class Arguments {
                 keyCount,
                 maxTxnLength,
                 maxWritesPerKey,
+                numbering,
                 diskQuotaKib,
                 wire,
                 commitIntervalMillis,
@@ -427,6 +438,13 @@ public final class Arguments {
         @Override
         public LatencyDist convert(String name) {
             return named(LatencyDist.values(), name);
+        }
+    }
+
+    private static final class NumberingName implements ITypeConverter<Numbering> {
+        @Override
+        public Numbering convert(String name) {
+            return named(Numbering.values(), name);
         }
     }
 

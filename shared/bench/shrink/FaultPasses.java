@@ -1,5 +1,6 @@
 package bench.shrink;
 
+import bench.workload.Numbering;
 import bench.workload.Options;
 import bench.workload.Options.LatencyDist;
 import java.util.EnumSet;
@@ -12,7 +13,7 @@ import sim.fault.Act;
 import sim.fault.Fault;
 import sim.fault.NodeChange;
 
-/** The passes that propose fewer faults, no stale reads from the stores, or a simpler network. */
+/** The passes that propose fewer faults, no stale reads from the stores, regular values, or a simpler network. */
 record FaultPasses(SmallestFailure smallest) {
     static boolean hasFaults(Options options) {
         return options.partition() || !options.faults().isEmpty();
@@ -29,6 +30,13 @@ record FaultPasses(SmallestFailure smallest) {
     void ruleOutRewrittenJson() {
         if (smallest.options().wire() != Options.Wire.EXACT) {
             smallest.propose(smallest.trial().with(smallest.options().withExactWire()));
+        }
+    }
+
+    /** An explanation then mentions scattered values only if the failure needs them. */
+    void ruleOutScatteredValues() {
+        if (smallest.options().numbering() != Numbering.REGULAR) {
+            smallest.propose(smallest.trial().with(smallest.options().withRegularValues()));
         }
     }
 

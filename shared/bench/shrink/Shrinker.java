@@ -55,6 +55,7 @@ public final class Shrinker {
         var script = new ScriptPasses(smallest);
         faults.ruleOutStaleReads();
         faults.ruleOutRewrittenJson();
+        faults.ruleOutScatteredValues();
         size.findSmallRun();
         size.findDelayedRun();
         if (script.recordOperations()) {

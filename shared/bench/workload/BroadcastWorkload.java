@@ -52,7 +52,7 @@ final class BroadcastWorkload implements Workload<SetAction> {
 
     @Override
     public Set<String> specificOptions() {
-        return Set.of("--topology");
+        return Set.of("--topology", Numbering.OPTION);
     }
 
     @Override

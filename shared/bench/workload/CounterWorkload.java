@@ -131,6 +131,11 @@ final class CounterWorkload implements Workload<CounterAction> {
     }
 
     @Override
+    public Set<String> specificOptions() {
+        return Set.of(Numbering.OPTION);
+    }
+
+    @Override
     public List<String> warmUpRequests() {
         return """
             {"type":"add","delta":1}
@@ -145,10 +150,13 @@ final class CounterWorkload implements Workload<CounterAction> {
 
     private final class CounterGenerator implements Generator<CounterAction> {
         private final RandomGenerator random;
+        private final Numbering numbering;
         private final OncePerThread finalReads;
+        private long adds;
 
         CounterGenerator(Options options, RandomGenerator random) {
             this.random = random;
+            this.numbering = options.numbering();
             this.finalReads = new OncePerThread(options.concurrency());
         }
 
@@ -158,7 +166,7 @@ final class CounterWorkload implements Workload<CounterAction> {
             while (true) {
                 if (random.nextBoolean()) return new CounterAction.Read(null);
                 int delta = random.nextInt(LEAST_DELTA, GREATEST_DELTA + 1);
-                if (delta >= 0 || !onlyGrows) return new CounterAction.Add(delta);
+                if (delta >= 0 || !onlyGrows) return new CounterAction.Add(numbering.delta(adds++, delta));
             }
         }
 

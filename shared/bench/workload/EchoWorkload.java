@@ -5,6 +5,7 @@ import bench.checker.EchoChecker;
 import bench.edn.EchoNotation;
 import bench.edn.Notation;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import node.Request;
 
@@ -24,12 +25,17 @@ final class EchoWorkload implements Workload<EchoChecker.Echo> {
 
     @Override
     public Generator<EchoChecker.Echo> generator(Options options, RandomGenerator random) {
-        return (process, nowNanos) -> new EchoChecker.Echo("Please echo " + random.nextInt(TEXTS));
+        return (process, nowNanos) -> new EchoChecker.Echo(options.numbering().text(random.nextInt(TEXTS)));
     }
 
     @Override
     public Checker<EchoChecker.Echo> checker(Options options) {
         return new EchoChecker();
+    }
+
+    @Override
+    public Set<String> specificOptions() {
+        return Set.of(Numbering.OPTION);
     }
 
     @Override

@@ -6,6 +6,7 @@ import bench.checker.set.SetChecker;
 import bench.edn.Notation;
 import bench.edn.SetNotation;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import node.Request;
 
@@ -39,6 +40,11 @@ final class GSetWorkload implements Workload<SetAction> {
     @Override
     public RequestRules<SetAction> requestRules(Options options) {
         return CommonRules.OF_SETS;
+    }
+
+    @Override
+    public Set<String> specificOptions() {
+        return Set.of(Numbering.OPTION);
     }
 
     @Override

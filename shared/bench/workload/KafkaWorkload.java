@@ -76,7 +76,7 @@ public final class KafkaWorkload implements Workload<KafkaAction> {
 
     @Override
     public Set<String> specificOptions() {
-        return Set.of("--key-count", "--max-writes-per-key", "--commit-interval");
+        return Set.of("--key-count", "--max-writes-per-key", "--commit-interval", Numbering.OPTION);
     }
 
     @Override

@@ -28,8 +28,9 @@ final class KvWorkload extends MachineWorkload<KvStore.Command> {
     /** Puts are rare, because they erase the evidence of earlier appends. */
     private static KvStore.Command request(Turn turn, int defaultKeys) {
         int keys = Objects.requireNonNullElse(turn.options().keyCount(), defaultKeys);
-        String key = Integer.toString(turn.random().nextInt(keys));
-        String value = turn.unique() + ";";
+        Numbering numbering = turn.options().numbering();
+        String key = Long.toString(numbering.key(turn.random().nextInt(keys)));
+        String value = numbering.value(turn.unique()) + ";";
         return switch (turn.random().nextInt(10)) {
             case 0 -> new KvStore.Put(key, value);
             case 1, 2, 3, 4 -> new KvStore.Append(key, value);
@@ -62,7 +63,7 @@ final class KvWorkload extends MachineWorkload<KvStore.Command> {
 
     @Override
     public Set<String> specificOptions() {
-        return Set.of("--key-count");
+        return Set.of("--key-count", Numbering.OPTION);
     }
 
     @Override

@@ -20,6 +20,7 @@ final class LinKvGenerator implements Generator<KvAction> {
     private static final int PROCESSES_PER_KEY = 20;
 
     private final RandomGenerator random;
+    private final Numbering numbering;
     private final int concurrency;
     private final int groupSize;
     private final long[] keys; // by group
@@ -29,6 +30,7 @@ final class LinKvGenerator implements Generator<KvAction> {
     /** @throws IllegalArgumentException where the threads cannot be dealt to groups */
     LinKvGenerator(Options options, RandomGenerator random) {
         this.random = random;
+        this.numbering = options.numbering();
         this.concurrency = options.concurrency();
         this.groupSize = 2 * options.nodeCount();
         if (concurrency == 0 || concurrency % groupSize != 0)
@@ -40,7 +42,7 @@ final class LinKvGenerator implements Generator<KvAction> {
     }
 
     private void takeNewKey(int group) {
-        keys[group] = nextKey++;
+        keys[group] = numbering.key(nextKey++);
         processes[group] = groupSize;
     }
 
@@ -50,8 +52,8 @@ final class LinKvGenerator implements Generator<KvAction> {
         long key = keys[thread / groupSize];
         if (thread % groupSize < groupSize / 2) return new Read(new Keyed<>(key, null));
         return random.nextInt(3) == 0
-                ? new Write(new Keyed<>(key, value()))
-                : new Cas(new Keyed<>(key, new Change(value(), value())));
+                ? new Write(new Keyed<>(key, value(key)))
+                : new Cas(new Keyed<>(key, new Change(value(key), value(key))));
     }
 
     @Override
@@ -59,8 +61,8 @@ final class LinKvGenerator implements Generator<KvAction> {
         return true; // Jepsen draws whether a reader or a writer is next
     }
 
-    private Long value() {
-        return random.nextLong(VALUES);
+    private Long value(long key) {
+        return numbering.value(key, random.nextLong(VALUES));
     }
 
     @Override

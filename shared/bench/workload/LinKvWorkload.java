@@ -6,6 +6,7 @@ import bench.checker.linearizable.LinearizabilityChecker;
 import bench.edn.Notation;
 import bench.edn.RegisterNotation;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Reads, writes and compare-and-sets of single keys; judged as Jepsen's {@code linearizable-register}. */
@@ -75,6 +76,11 @@ final class LinKvWorkload implements Workload<KvAction> {
                 }
             }
         };
+    }
+
+    @Override
+    public Set<String> specificOptions() {
+        return Set.of(Numbering.OPTION);
     }
 
     @Override

@@ -65,7 +65,12 @@ final class LogBacklogs implements Generator<KafkaAction> {
             return consume(process);
         }
         length++;
-        return new KafkaAction.Send(new KafkaAction.Sent(Integer.toString(key), null, length));
+        long message = options.numbering().value(key, length);
+        return new KafkaAction.Send(new KafkaAction.Sent(keyName(), null, message));
+    }
+
+    private String keyName() {
+        return Long.toString(options.numbering().key(key));
     }
 
     private void beginRound() {
@@ -93,7 +98,7 @@ final class LogBacklogs implements Generator<KafkaAction> {
             return new KafkaAction.Poll(KafkaAction.Polled.NOTHING_YET);
         }
         keyByProcess.put(process, key);
-        return new KafkaAction.Assign(List.of(Integer.toString(key)), false, null);
+        return new KafkaAction.Assign(List.of(keyName()), false, null);
     }
 
     @Override

@@ -17,7 +17,7 @@ final class LogRaces implements Generator<KafkaAction> {
     private final RandomGenerator random;
     private final Set<Integer> consumers = new HashSet<>();
     private int keyCount;
-    private String key;
+    private long key;
     private int remainingSends;
     private long lastMessage;
 
@@ -37,18 +37,19 @@ final class LogRaces implements Generator<KafkaAction> {
         }
         if (consumers.size() < options.concurrency() / 2) {
             consumers.add(process);
-            return new KafkaAction.Assign(List.of(key), false, null);
+            return new KafkaAction.Assign(List.of(Long.toString(key)), false, null);
         }
         remainingSends--;
         lastMessage++;
-        return new KafkaAction.Send(new KafkaAction.Sent(key, null, lastMessage));
+        long message = options.numbering().value(key, lastMessage);
+        return new KafkaAction.Send(new KafkaAction.Sent(Long.toString(key), null, message));
     }
 
     private void moveOn() {
         if (keyCount > 0 && random.nextDouble() < RETURN_PROBABILITY) {
-            key = Integer.toString(random.nextInt(keyCount));
+            key = options.numbering().key(random.nextInt(keyCount));
         } else {
-            key = Integer.toString(keyCount);
+            key = options.numbering().key(keyCount);
             keyCount++;
         }
         remainingSends = 1 + random.nextInt(options.maxWritesPerKey());

@@ -27,6 +27,7 @@ import sim.fault.Fault;
  * @param keyCount keys in use at once; null for the workload's own number
  * @param maxTxnLength the most micro-operations of a transaction
  * @param maxWritesPerKey after so many writes a key is retired for a new one
+ * @param numbering how the clients choose their keys and values
  * @param diskQuotaKib how much each node's files may hold; null for no limit
  * @param wire what the network does to the JSON of a message
  * @param commitIntervalMillis a log's clients hold their commits until the next multiple of this; 0 for not at all
@@ -53,6 +54,7 @@ public record Options(
         Integer keyCount,
         int maxTxnLength,
         int maxWritesPerKey,
+        Numbering numbering,
         Integer diskQuotaKib,
         Wire wire,
         int commitIntervalMillis,
@@ -75,11 +77,6 @@ public record Options(
 
         Wire(String note) {
             this.note = note;
-        }
-
-        /** Returns what an explanation adds to its last sentence. */
-        public String note() {
-            return note;
         }
     }
 
@@ -146,6 +143,16 @@ public record Options(
         return changed(draft -> draft.wire = Wire.EXACT);
     }
 
+    /** Returns the same run with the keys and values of Maelstrom's clients. */
+    public Options withRegularValues() {
+        return changed(draft -> draft.numbering = Numbering.REGULAR);
+    }
+
+    /** Returns what an explanation adds to its last sentence, about the settings that a reader would not suspect. */
+    public String note() {
+        return wire.note + numbering.note();
+    }
+
     /** Returns the same run, judged by the other's availability and consistency models. */
     public Options judgedAs(Options other) {
         return changed(draft -> {
@@ -173,6 +180,7 @@ public record Options(
         private Set<Fault> faults = faults();
         private Double availability = availability();
         private List<String> consistencyModels = consistencyModels();
+        private Numbering numbering = numbering();
         private Wire wire = wire();
         private boolean isOpenLoop = isOpenLoop();
         private List<String> nodeNames = nodeNames();
@@ -196,6 +204,7 @@ public record Options(
                     keyCount,
                     maxTxnLength,
                     maxWritesPerKey,
+                    numbering,
                     diskQuotaKib,
                     wire,
                     commitIntervalMillis,

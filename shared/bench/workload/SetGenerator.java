@@ -4,10 +4,11 @@ import bench.checker.set.SetAction;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
-/** Adds 0, 1, 2, ... and reads, one as likely as the other; at the end every thread reads once. */
+/** Adds a new value or reads, one as likely as the other; at the end every thread reads once. */
 final class SetGenerator implements Generator<SetAction> {
     private final RandomGenerator random;
     private final LongFunction<SetAction> add;
+    private final Numbering numbering;
     private final OncePerThread finalReads;
     private long nextValue;
 
@@ -15,12 +16,13 @@ final class SetGenerator implements Generator<SetAction> {
     SetGenerator(Options options, RandomGenerator random, LongFunction<SetAction> add) {
         this.random = random;
         this.add = add;
+        this.numbering = options.numbering();
         this.finalReads = new OncePerThread(options.concurrency());
     }
 
     @Override
     public SetAction next(int process, long nowNanos) {
-        return random.nextBoolean() ? add.apply(nextValue++) : new SetAction.Read(null);
+        return random.nextBoolean() ? add.apply(numbering.value(nextValue++)) : new SetAction.Read(null);
     }
 
     @Override

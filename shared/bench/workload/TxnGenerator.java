@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 /**
  * Random transactions over a small pool of keys, as Elle's {@code wr-txns} makes them. Key i of the pool is chosen twice as often
  * as key i - 1. The values written to a key are 1, 2, 3, ..., so each is written once; a key that has had all its writes leaves
- * the pool, and the next integer takes its place.
+ * the pool, and the next integer takes its place. A {@link Numbering} may replace these numbers.
  *
  * <p>In the end each thread reads the keys that were written last, as many as the pool holds. Maelstrom's do not: thus it is seen
  * whether nodes that are left alone come to agree.
@@ -26,6 +26,7 @@ final class TxnGenerator implements Generator<Txn> {
 
     private final RandomGenerator random;
     private final Kind write;
+    private final Numbering numbering;
     private final int maxTxnLength;
     private final int maxWritesPerKey;
     private final long[] pool;
@@ -39,11 +40,12 @@ final class TxnGenerator implements Generator<Txn> {
         int keyCount = keyCount(options);
         this.random = random;
         this.write = write;
+        this.numbering = options.numbering();
         this.maxTxnLength = options.maxTxnLength();
         this.maxWritesPerKey = options.maxWritesPerKey();
         this.pool = new long[keyCount];
         this.readInTheEnd = new int[options.concurrency()];
-        Arrays.setAll(pool, i -> nextKey++);
+        Arrays.setAll(pool, i -> numbering.key(nextKey++));
     }
 
     static int keyCount(Options options) {
@@ -100,11 +102,11 @@ final class TxnGenerator implements Generator<Txn> {
     }
 
     private MicroOp write(long key) {
-        return new MicroOp(write, key, writes.merge(key, 1L, Long::sum));
+        return new MicroOp(write, key, numbering.value(key, writes.merge(key, 1L, Long::sum)));
     }
 
     private void retire(int place) {
         writes.remove(pool[place]);
-        pool[place] = nextKey++;
+        pool[place] = numbering.key(nextKey++);
     }
 }

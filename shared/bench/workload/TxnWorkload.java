@@ -11,7 +11,8 @@ import java.util.Set;
 abstract class TxnWorkload implements Workload<Txn> {
     @Override
     public Set<String> specificOptions() {
-        return Set.of("--key-count", "--max-txn-length", "--max-writes-per-key", "--consistency-models");
+        return Set.of(
+                "--key-count", "--max-txn-length", "--max-writes-per-key", "--consistency-models", Numbering.OPTION);
     }
 
     @Override

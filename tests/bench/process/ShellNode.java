@@ -9,7 +9,8 @@ public final class ShellNode {
 
     /** Writes a correct node that first runs the shell command {@code onStart}. */
     public static Path echo(Path folder, String onStart) throws IOException {
-        return write(folder, onStart, "reply echo_ok ',\"echo\":\"'\"$echo\"'\"'");
+        String withEscapedQuotes = "echo=${rest%%\\\"[,\\}]*}; ";
+        return write(folder, onStart, withEscapedQuotes + "reply echo_ok ',\"echo\":\"'\"$echo\"'\"'");
     }
 
     /** Writes a node whose every reply is wrong. */
