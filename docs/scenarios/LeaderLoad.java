@@ -45,7 +45,7 @@ final class LeaderLoad {
 
     private static Sweeps.OfAnswer sweep(int nodes) throws SourceProblem {
         Entrant entrant = Entrant.solution(Stage.find("8b").orElseThrow(), Repository.root())
-                .under(List.of("--node-count", String.valueOf(nodes), "--service-time", "0.5", "--time-limit", "4"));
+                .under(List.of("--node-count", String.valueOf(nodes), "--service-time", "0.5"));
         Subject subject = Subject.simulated(entrant.target(), NodeSource.read(entrant.file()));
         var results = new ArrayList<Sweeps.OfAnswer>();
         new Sweep(entrant, subject, new SweepArgument("rate", List.of("100..5000")))

@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import node.Node;
-import node.RpcError;
 import scenarios.RetryingNode.Policy;
 import score.plot.Axis;
 import score.plot.Chart;
 import score.plot.Point;
 import sim.Cluster;
+import sim.Load;
 import sim.Simulator;
+import sim.load.LoadResult;
 
 /** A store that can serve 1,000 requests per second gets 600, apart from one second with 1,400. */
 public final class RetryStorm {
@@ -31,61 +31,38 @@ public final class RetryStorm {
     /** One run, with a policy for retries. */
     public record Run(String policy, List<Second> seconds) {}
 
-    private final Cluster<RetryingNode> cluster;
-    private final Node client;
-    private int rate;
-    private long successes;
-
-    private RetryStorm(Simulator simulator, Policy policy) {
-        cluster = simulator.serviceTime(SERVICE_TIME).cluster(NODES, () -> new RetryingNode(policy));
-        client = cluster.addClient(new Node() {});
-    }
+    private RetryStorm() {}
 
     /** Returns a run for each policy: retrying at once, with backoff, and within a budget. */
     public static List<Run> runs(long seed) {
         var runs = new ArrayList<Run>();
         for (Policy policy : Policy.values()) {
             try (var simulator = new Simulator(seed)) {
-                runs.add(new Run(policy.label, new RetryStorm(simulator, policy).run()));
+                runs.add(new Run(policy.label, run(simulator, policy)));
             }
         }
         return runs;
     }
 
-    private List<Second> run() {
-        var seconds = new ArrayList<Second>();
-        rate = USUAL_RATE;
-        cluster.execute(() -> client.go(this::sendRequests));
+    private static List<Second> run(Simulator simulator, Policy policy) {
+        Cluster<RetryingNode> cluster =
+                simulator.serviceTime(SERVICE_TIME).cluster(NODES, () -> new RetryingNode(policy));
+        Load load = cluster.startLoad(USUAL_RATE, RetryingNode.Save::new);
+        var storeRequests = new ArrayList<Long>();
         for (int second = 0; second < SECONDS; second++) {
-            rate = second == BURST_SECOND ? BURST_RATE : USUAL_RATE;
-            successes = 0;
-            long writesBefore = writes();
+            load.setRate(second == BURST_SECOND ? BURST_RATE : USUAL_RATE);
+            long before = writes(cluster);
             cluster.runFor(ofSeconds(1));
-            seconds.add(new Second(successes, writes() - writesBefore));
+            storeRequests.add(writes(cluster) - before);
         }
-        return seconds;
+        LoadResult result = load.stop();
+        return IntStream.range(0, SECONDS)
+                .mapToObj(second -> new Second(result.second(second).successes(), storeRequests.get(second)))
+                .toList();
     }
 
-    private long writes() {
+    private static long writes(Cluster<RetryingNode> cluster) {
         return cluster.engine().network().traffic().betweenServers("write");
-    }
-
-    private void sendRequests() {
-        for (int value = 0; ; value++) {
-            double gapSeconds = -StrictMath.log(1 - client.random().nextDouble()) / rate;
-            client.sleep(Duration.ofNanos((long) (gapSeconds * 1e9)));
-            var request = new RetryingNode.Save(value);
-            client.go(() -> save(request));
-        }
-    }
-
-    private void save(RetryingNode.Save request) {
-        try {
-            client.rpc("n" + request.value() % NODES, request, ofSeconds(5));
-            successes++;
-        } catch (RpcError _) {
-            // It does not count.
-        }
     }
 
     static List<List<String>> table(List<Run> runs) {

@@ -15,13 +15,18 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import node.Node;
+import node.Request;
 import sim.Cluster;
+import sim.Load;
 import sim.fault.NodeSelector;
+import sim.load.LoadResult;
 import tools.jackson.databind.node.IntNode;
 
 /** Measures the trade-offs of chapters 9a to 9c. The chapters describe the methods. */
 final class ShardingCosts {
     private static final int NODES = 9;
+    private static final int RATE = 50;
+    private static final Duration LOAD_LENGTH = ofSeconds(20);
     private static final int REQUESTS = 300;
 
     private enum Move {
@@ -48,13 +53,9 @@ final class ShardingCosts {
     }
 
     private static List<String> groupsRow(String design, Nodes nodes) {
-        SteadyLoad load = inCluster(
-                nodes,
-                NODES,
-                1,
-                cluster -> SteadyLoad.run(
-                        cluster, "n0", REQUESTS, ofMillis(20), i -> new Shards.Put(Integer.toString(i), "x")));
-        var row = new ArrayList<>(List.of(design, perRequest(load.serverMessages())));
+        LoadResult load = inCluster(
+                nodes, NODES, 1, cluster -> underLoad(cluster, "n0", i -> new Shards.Put(Integer.toString(i), "x")));
+        var row = new ArrayList<>(List.of(design, perRequest(load.serverMessages(), load.requests())));
         IntStream.rangeClosed(1, 6).forEach(down -> row.add(percentServed(nodes, down) + "%"));
         return row;
     }
@@ -140,21 +141,47 @@ final class ShardingCosts {
                     .filter(id -> !leaders.contains(id))
                     .findFirst()
                     .orElseThrow();
-            long before = SteadyLoad.serverMessages(cluster);
+            long before = serverMessages(cluster);
             cluster.runFor(interval.multipliedBy(REQUESTS));
-            long idleMessages = SteadyLoad.serverMessages(cluster) - before;
+            long idleMessages = serverMessages(cluster) - before;
 
-            SteadyLoad alone = SteadyLoad.run(cluster, server, REQUESTS, interval, txn);
-            SteadyLoad contended = SteadyLoad.run(cluster, server, REQUESTS, ofMillis(20), txn);
+            before = serverMessages(cluster);
+            long[] waits = IntStream.range(0, REQUESTS)
+                    .mapToLong(i -> timeAlone(cluster, server, txn.apply(i), interval))
+                    .sorted()
+                    .toArray();
+            long messages = serverMessages(cluster) - before - idleMessages;
+
+            LoadResult contended = underLoad(cluster, server, txn);
             return List.of(
                     design,
-                    String.valueOf(alone.medianMillis()),
-                    perRequest(alone.serverMessages() - idleMessages),
-                    contended.percentSucceeded() + "%");
+                    String.valueOf(waits[REQUESTS / 2]),
+                    perRequest(messages, REQUESTS),
+                    Math.round(100.0 * contended.successes() / contended.requests()) + "%");
         });
     }
 
-    private static String perRequest(long messages) {
-        return String.format(Locale.ROOT, "%.1f", (double) messages / REQUESTS);
+    /** Returns the milliseconds that a transaction takes, and lets the rest of the interval pass. */
+    private static long timeAlone(Cluster<Node> cluster, String server, Shards.Txn txn, Duration interval) {
+        Duration start = cluster.elapsed();
+        cluster.client(server).call(txn);
+        Duration wait = cluster.elapsed().minus(start);
+        cluster.runFor(interval.minus(wait));
+        return wait.toMillis();
+    }
+
+    private static LoadResult underLoad(
+            Cluster<Node> cluster, String server, IntFunction<? extends Request<?>> source) {
+        Load load = cluster.startLoad(List.of(server), RATE, source);
+        cluster.runFor(LOAD_LENGTH);
+        return load.stop();
+    }
+
+    private static long serverMessages(Cluster<Node> cluster) {
+        return cluster.engine().network().traffic().servers();
+    }
+
+    private static String perRequest(long messages, int requests) {
+        return String.format(Locale.ROOT, "%.1f", (double) messages / requests);
     }
 }

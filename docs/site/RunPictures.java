@@ -1,13 +1,19 @@
 package site;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Runs what a chapter has pictures of. Its head has the command, and the command's name says what is drawn. */
 public final class RunPictures {
+    private static final Pattern LOAD = Pattern.compile("plot-load(?:-at-(\\d+))?");
+
     private final Checks checks;
 
     public RunPictures(Checks checks) {
@@ -20,9 +26,12 @@ public final class RunPictures {
         if (recipe.name().startsWith("plot-growth")) {
             return new Growth(checks.output("score", words, "--json").json());
         }
+        Matcher load = LOAD.matcher(recipe.name());
+        if (load.matches()) {
+            Optional<BigDecimal> rate = Optional.ofNullable(load.group(1)).map(BigDecimal::new);
+            return UnderLoad.of(checks.output("score", words, "--json").json(), rate);
+        }
         return switch (recipe.name()) {
-            case "plot-load" ->
-                UnderLoad.of(checks.output("score", words, "--json").json());
             case "plot-waits" -> waits(words);
             case "plot-reads" -> new Reads(history(words));
             case "plot-offsets" -> new Offsets(history(words), seconds(words));

@@ -1,6 +1,9 @@
 package site;
 
+import bench.support.Grid;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 import score.LoadTables;
 import score.Markup;
 import score.Sweeps;
@@ -9,10 +12,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Shows the wait against the offered rate. Its table has each rate of one design, or the highest of several. */
-record UnderLoad(List<Sweeps.OfAnswer> sweeps) implements RunPicture {
+/**
+ * Shows the wait against the offered rate.
+ *
+ * @param rate the one that the page asks about, at which the table compares the designs. Without it, the table has each
+ *     rate of one design, or the highest of several.
+ */
+record UnderLoad(List<Sweeps.OfAnswer> sweeps, Optional<BigDecimal> rate) implements RunPicture {
     /** @param document the output of {@code score --sweep rate=... --json} */
-    static UnderLoad of(JsonNode document) {
+    static UnderLoad of(JsonNode document, Optional<BigDecimal> rate) {
         List<Sweeps.OfAnswer> sweeps = JsonMapper.builder()
                 .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
                 .build()
@@ -21,7 +29,7 @@ record UnderLoad(List<Sweeps.OfAnswer> sweeps) implements RunPicture {
         if (sweeps.isEmpty()) {
             throw new BrokenBook(List.of("a :plot-load: shows a sweep of the rate: add --sweep rate=MIN..MAX"));
         }
-        return new UnderLoad(sweeps);
+        return new UnderLoad(sweeps, rate);
     }
 
     @Override
@@ -32,7 +40,8 @@ record UnderLoad(List<Sweeps.OfAnswer> sweeps) implements RunPicture {
     @Override
     public String table() {
         var tables = new LoadTables(Markup.ASCIIDOC);
-        var grid = sweeps.size() == 1 ? tables.rates(sweeps.getFirst()) : tables.capacities(sweeps);
+        Grid grid = rate.map(asked -> tables.atRate(sweeps, asked))
+                .orElseGet(() -> sweeps.size() == 1 ? tables.rates(sweeps.getFirst()) : tables.capacities(sweeps));
         return RunPicture.table(grid.header(), grid.rows().stream());
     }
 }

@@ -3,6 +3,7 @@ package score;
 import bench.check.CheckResult;
 import bench.check.Run;
 import bench.run.Limits;
+import bench.run.LoadStats.Result;
 import bench.run.Verdict;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -169,7 +170,20 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
 
         /** A node that gives wrong results sustains nothing. */
         public boolean sustainsRate() {
-            return load.keptUp() && problem.isEmpty();
+            return load.is(Result.SUSTAINED) && problem.isEmpty();
+        }
+
+        /** Whether a higher rate is not worth trying. After an undecided run, it still is. */
+        boolean failsAtRate() {
+            return !problem.isEmpty() || !(load.is(Result.SUSTAINED) || load.is(Result.UNDECIDED));
+        }
+
+        /** Returns those of these rows, in the order of their rates, that are sustained and precede any that fails. */
+        static List<Row> sustainedAmong(List<Row> rows) {
+            return rows.stream()
+                    .takeWhile(row -> !row.failsAtRate())
+                    .filter(Row::sustainsRate)
+                    .toList();
         }
 
         double messages() {
@@ -204,9 +218,9 @@ public record Sweeps(int seeds, List<OfAnswer> sweeps) implements Paper {
         if (ofRate().isEmpty()) {
             return "";
         }
+        var tables = new LoadTables(markup);
         return Markup.join(List.of(
-                markup.section(new LoadTables(markup).capacities(ofRate())),
-                markup.preformatted(new TextPlot(ofRate()).lines())));
+                tables.section(tables.capacities(ofRate())), markup.preformatted(new TextPlot(ofRate()).lines())));
     }
 
     @Override

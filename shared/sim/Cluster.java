@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import node.Node;
+import node.Request;
 import sim.engine.Engine;
 import sim.engine.Latency;
 import sim.engine.SimulatedServer;
@@ -167,6 +169,25 @@ public final class Cluster<N extends Node> {
     /** Connects a client of the test's own, which gets the next free id. Use it inside {@link #execute}. */
     public <C extends Node> C addClient(C client) {
         return evaluate(() -> engine.clients().open(nextClientId(), client));
+    }
+
+    /**
+     * Starts to send requests to all nodes, while time passes.
+     *
+     * @param perSecond the average rate of all requests together, which {@link Load#setRate} can change
+     * @param source returns the request with a given number, from 0. The requests may have different types.
+     */
+    public Load startLoad(double perSecond, IntFunction<? extends Request<?>> source) {
+        return startLoad(nodeIds(), perSecond, source);
+    }
+
+    /** As {@link #startLoad(double, IntFunction)}, for a cluster in which only these nodes serve clients. */
+    public Load startLoad(List<String> ids, double perSecond, IntFunction<? extends Request<?>> source) {
+        if (ids.isEmpty()) {
+            throw new IllegalArgumentException("a load needs at least one node; the nodes are " + nodeIds());
+        }
+        ids.forEach(this::server);
+        return new Load(this, ids, perSecond, source);
     }
 
     private String nextClientId() {

@@ -8,7 +8,7 @@ import node.Request;
 /** A client of a {@link Cluster} that talks to one server. It may have any number of requests open. */
 public final class ClusterClient {
     /** The timeout of most of Maelstrom's clients. */
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private final Cluster<?> cluster;
     private final Node client;

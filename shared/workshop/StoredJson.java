@@ -13,14 +13,22 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A JSON file of a notebook, which has a {@code version}. */
-public record StoredJson<T>(Path file, Class<T> type) {
+/**
+ * A JSON file of a notebook, which has a {@code version}.
+ *
+ * @param newestVersion the highest version that {@code type} can read
+ */
+public record StoredJson<T>(Path file, Class<T> type, int newestVersion) {
     public static final int VERSION = 1;
 
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .build();
+
+    public StoredJson(Path file, Class<T> type) {
+        this(file, type, VERSION);
+    }
 
     /** @throws UserError if the file exists but cannot be used */
     public Optional<T> read() {
@@ -48,7 +56,7 @@ public record StoredJson<T>(Path file, Class<T> type) {
     private Optional<T> parse() {
         try {
             JsonNode document = MAPPER.readTree(Files.readAllBytes(file));
-            if (document.path("version").asInt(0) > VERSION) {
+            if (document.path("version").asInt(0) > newestVersion) {
                 throw UserError.ofInput(
                         file + " was written by a newer version of the course. Update the course, or delete the file.");
             }

@@ -33,6 +33,7 @@ class DependencyTest {
         EVENTS("sim.event", "sim.fault", "sim.runtime", "node"),
         ENGINE("sim.engine", "sim.event", "sim.service", "sim.fault", "sim.runtime", "node"),
         NEMESIS("sim.nemesis", "sim.engine", "sim.service", "sim.fault", "sim.runtime", "node"),
+        LOAD("sim.load", "sim.engine", "sim.runtime", "node"),
         EXPLORE("sim.explore", "sim.engine", "sim.event", "sim.service", "sim.runtime", "node"),
         SIM("sim", "sim..", "node"),
         HISTORY("bench.history", "node"),
@@ -51,8 +52,10 @@ class DependencyTest {
         DIST("tools.dist", "bench.launch", "bench.source", "bench.process", "bench.support", "node"),
         MAELSTROM("bench.maelstrom", "bench.process", "bench.checker", "bench.edn", "bench.history"),
         BACKEND("bench.backend", "sim.engine", "sim.event", "sim.runtime", "bench.process", "bench.history", "node"),
+        STEADY_STATE("bench.load", "sim.load"),
         RUN(
                 "bench.run",
+                "bench.load",
                 "class bench.support.Shell",
                 "bench.audit",
                 "bench.steps",

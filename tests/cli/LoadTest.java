@@ -22,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Sweeps of the rate, the options of a run in {@code score}, and the note of {@code check} on a missed rate. */
 final class LoadTest {
     private static final String SLOW_REPLY = "sleep(java.time.Duration.ofMillis(100)); return new EchoOk(m.echo());";
+    private static final String TRICKLE = "tests/cli/nodes/3c-trickle.java";
 
     @TempDir
     private Path folder;
@@ -38,38 +39,48 @@ final class LoadTest {
                 .rows();
     }
 
+    private Throughput load(String words, Object node) {
+        return sweep(words, node).getFirst().load();
+    }
+
+    private static List<String> results(List<Sweeps.Row> rows) {
+        return rows.stream().map(row -> row.value() + " " + row.load().result()).toList();
+    }
+
     @Test
     void aSweepClosesInOnTheCapacityAndSkipsHigherRates() {
-        List<Sweeps.Row> rows = sweep("--service-time 10 --time-limit 10 --sweep rate=40,160,1000", "1");
+        List<Sweeps.Row> rows = sweep("--service-time 10 --time-limit 60 --sweep rate=40,110,1000", "1");
 
-        assertEquals(
-                List.of("40 sustained", "80 sustained", "94 sustained", "110 overloaded", "160 overloaded"),
-                rows.stream()
-                        .map(row -> row.value() + " " + row.load().result())
-                        .toList());
+        assertEquals(List.of("40 sustained", "66 sustained", "85 sustained", "110 overloaded"), results(rows));
         assertEquals("n0", rows.getFirst().load().busiest());
-        assertEquals(0.4, rows.getFirst().load().utilisation(), 0.01);
-        assertEquals(100, rows.getLast().load().achievedRate(), 3);
+        assertEquals(0.4, rows.getFirst().load().utilisation(), 0.03);
+        assertEquals(100, rows.getLast().load().achievedRate(), 1);
     }
 
     @Test
     void slowRepliesDoNotSlowTheRequests() throws IOException {
-        Throughput load = sweep("--time-limit 2 --sweep rate=500", Check.echoNode(folder, SLOW_REPLY))
-                .getFirst()
-                .load();
+        Sweeps.Row row =
+                sweep("--sweep rate=500", Check.echoNode(folder, SLOW_REPLY)).getFirst();
 
-        assertEquals("sustained", load.result());
-        assertEquals(500, load.achievedRate(), 25);
-        assertEquals(100, load.medianWaitMs(), 1);
+        assertEquals("sustained", row.load().result());
+        assertEquals(500, row.load().achievedRate());
+        assertEquals(100, row.load().medianWaitMs(), 1);
+        assertEquals(8, row.load().seconds(), "it ends at its first assessment");
+        assertEquals(3_000, row.cost().ops(), 200, "the first quarter is not measured");
+    }
+
+    @Test
+    void aRunThatIsTooShortIsUndecidedAndTheSweepGoesOn() throws IOException {
+        Check score =
+                Check.line("score --seeds 1 --time-limit 1 --sweep rate=10,500", Check.echoNode(folder, SLOW_REPLY));
+
+        score.passesWith("At 10 per second: the figures had not settled", "no higher one", "--service-time");
+        assertEquals(1, score.linesWith("undecided").size(), score::out);
     }
 
     @Test
     void aWaitIncludesTheTimeUntilAClientIsFree() throws IOException {
-        Path node = Check.echoNode(folder, SLOW_REPLY);
-
-        Throughput load = sweep("--concurrency 1 --time-limit 10 --sweep rate=20", node)
-                .getFirst()
-                .load();
+        Throughput load = load("--concurrency 1 --sweep rate=20", Check.echoNode(folder, SLOW_REPLY));
 
         assertEquals("too few clients", load.result());
         assertEquals(10, load.achievedRate(), 0.5);
@@ -78,37 +89,104 @@ final class LoadTest {
 
     @Test
     void aHopelessRunEndsEarly() {
-        Sweeps.Row row = sweep("--service-time 10 --time-limit 1000 --sweep rate=1000", "1")
-                .getFirst();
+        Throughput load = load("--service-time 10 --time-limit 1000 --sweep rate=1000", "1");
 
-        assertEquals("overloaded", row.load().result());
-        assertTrue(row.cost().ops() < 20_000, row::toString);
+        assertEquals("overloaded", load.result());
+        assertEquals(4, load.seconds());
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        return new EchoOk("");                    | At 100 per second:
-        throw new node.RpcError(11, "go away");   | errors
+        return new EchoOk("");                                                                          | At 100 per second:
+        if (random().nextInt(60) == 0) throw new node.RpcError(11, "no"); return new EchoOk(m.echo());  | errors
+        if (random().nextInt(60) == 0) sleep(java.time.Duration.ofDays(1)); return new EchoOk(m.echo()); | timeouts
+        sleep(java.time.Duration.ofMillis(now().toEpochMilli() % 60_000 / 100)); return new EchoOk(m.echo()); | undecided
         """)
-    void quickWrongRepliesSustainNothing(String handler, String reason) throws IOException {
-        Check score = Check.line("score --seeds 1 --time-limit 1 --sweep rate=100", Check.echoNode(folder, handler));
+    void aNodeThatFailsItsClientsOrSlowsDownSustainsNothing(String handler, String reason) throws IOException {
+        Check score = Check.line("score --seeds 1 --time-limit 8 --sweep rate=100", Check.echoNode(folder, handler));
 
         score.passesWith(reason);
         assertEquals(1, score.linesWith(" none ").size(), score::out);
     }
 
     @Test
-    void theFiguresLeaveOutTheWarmUpAndTheFinalReads() {
-        Sweeps.Row row = sweep("--time-limit 1 --sweep rate=200", "5a").getFirst();
+    void anAbortIsAFailureWhereTheTaskDemandsAvailability() {
+        Sweeps.Row row = sweep("--latency 5 --time-limit 2 --sweep rate=200", "6c-lin-kv-root")
+                .getFirst();
+
+        assertEquals("errors", row.load().result());
+        assertTrue(row.cost().okOps() < 0.9 * row.cost().ops(), row::toString);
+    }
+
+    @Test
+    void aLagThatKeepsGrowingIsNotSustained() {
+        assertEquals("lagging", load("--time-limit 40 --sweep rate=40", TRICKLE).result());
+    }
+
+    @Test
+    void aRequestDoesNotWaitBehindAMessageOfAPeer() {
+        Sweeps.Row row =
+                sweep("--latency 100 --time-limit 10 --sweep rate=100", "6c").getFirst();
+
+        assertEquals("sustained", row.load().result());
+        assertTrue(row.load().p99WaitMs() < 5, row::toString);
+        assertTrue(row.cost().worstLagMs() > 100, row::toString);
+    }
+
+    @Test
+    void aPollAndItsCommitAreTwoRequests() {
+        Sweeps.Row row =
+                sweep("--service-time 10 --time-limit 100 --sweep rate=5", "5a").getFirst();
 
         assertEquals("pass", row.verdict());
-        assertEquals(160, row.cost().ops(), 2);
+        assertTrue(row.load().p99WaitMs() < 20.2, row::toString);
+        assertEquals(0, row.cost().worstLagMs());
+    }
+
+    @Test
+    void clientsLeaveANodeThatIsDown() {
+        Throughput load = load("--nemesis kill --time-limit 60 --sweep rate=50", "2");
+
+        assertEquals("sustained", load.result());
+        assertTrue(load.p99WaitMs() < 5, load::toString);
+        assertTrue(load.longestOutageMs() < 1_000, load::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--nemesis kill --nemesis-interval 20", "--nemesis kill --nemesis-interval 1"})
+    void faultsDoNotExcuseANodeThatAlwaysFails(String faults) throws IOException {
+        Path node = Check.echoNode(folder, "throw new node.RpcError(11, \"no\");");
+
+        assertEquals(
+                "errors",
+                load(faults + " --node-count 3 --time-limit 30 --sweep rate=20", node)
+                        .result());
     }
 
     @Test
     void severalDesignsShareAPlotAndATable() {
         Check.line("score 1 1-text --seeds 1 --time-limit 1 --sweep rate=10,100")
-                .passesWith("The highest rate that each design sustains", "not reached", "B  1-text", "--service-time");
+                .passesWith("The highest rate that each design sustains", "B  1-text");
+    }
+
+    @Tag("long")
+    @FullRun
+    @Test
+    void oneServerSustainsNearlyItsCapacityAndNoMore() {
+        assertEquals(
+                List.of("950 sustained", "1020 overloaded"),
+                results(sweep("--service-time 1 --sweep rate=950,1020", "1")));
+    }
+
+    /** A round trip takes 10.4 ms, and a third of the requests are adds, so three nodes can serve 865 per second. */
+    @Tag("long")
+    @FullRun
+    @Test
+    void stage4SustainsOneAddPerRoundTripAndNode() {
+        List<Sweeps.Row> rows = sweep("--latency 5 --service-time 0.05 --sweep rate=750,950", "4");
+
+        assertEquals(List.of("750 sustained", "950 overloaded"), results(rows));
+        assertTrue(rows.getLast().load().utilisation() < 0.1, rows::toString);
     }
 
     @Test
@@ -122,6 +200,12 @@ final class LoadTest {
 
         score.passesWith("with --service-time 50");
         assertTrue(score.linesWith("client wait (ms)").getLast().matches(".* 5\\d\\.\\d +5\\d\\.\\d *"), score::out);
+    }
+
+    @Test
+    void aStageBeforeAFileSaysHowToCompareWithItsSolution() throws IOException {
+        Check.line("score --seeds 1 --time-limit 1 --sweep rate=10 1", Check.echoNode(folder, SLOW_REPLY))
+                .passesWith("write 1-solution in place of 1");
     }
 
     @Test

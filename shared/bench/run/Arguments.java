@@ -336,7 +336,7 @@ public final class Arguments {
                 wire,
                 commitIntervalMillis,
                 Duration.ofNanos(Math.round(serviceMillis * 1e6)),
-                false,
+                Options.Pacing.CLOSED_LOOP,
                 List.of());
     }
 

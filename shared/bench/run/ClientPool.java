@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import node.RpcError;
+import sim.engine.ClientRequest;
 import sim.engine.Engine;
 
 /** The client threads of a run. Each performs one operation at a time, and what they see becomes the history. */
@@ -39,6 +40,15 @@ final class ClientPool<A> {
     private int finalPhase = Integer.MAX_VALUE;
     private Optional<Anomaly> malformed = Optional.empty();
 
+    /**
+     * The requests of an operation that has ended. An administrator's are left out.
+     *
+     * @param failure the error of the last request, unless that is a result, as for a cas that does not match
+     */
+    record Completion(List<ClientRequest> requests, Optional<RpcError> failure) {
+        private static final Completion NO_REQUESTS = new Completion(List.of(), Optional.empty());
+    }
+
     /** As in Jepsen, a thread becomes a new process after an operation whose outcome is unknown. */
     private final class ClientThread {
         private final int index;
@@ -46,7 +56,7 @@ final class ClientPool<A> {
         private int process;
         private String clientId;
         private Client<A> client;
-        private Optional<RpcError> failure = Optional.empty();
+        private Completion latest = Completion.NO_REQUESTS;
 
         ClientThread(int index) {
             this.index = index;
@@ -129,10 +139,18 @@ final class ClientPool<A> {
         }
     }
 
+    String server(int thread) {
+        return thread(thread).server;
+    }
+
+    void move(int thread, String server) {
+        thread(thread).server = server;
+    }
+
     /** Starts an operation on an idle thread. */
     void start(int threadIndex, A action, Runnable whenCompleted) {
         ClientThread thread = thread(threadIndex);
-        thread.failure = Optional.empty();
+        thread.latest = Completion.NO_REQUESTS;
         Op<A> invocation = record(thread, Op.Type.INVOKE, action, null);
         engine.recorder().invoked(invocation.index(), thread.clientId, thread.server);
         engine.loop().after(0, () -> {
@@ -152,13 +170,16 @@ final class ClientPool<A> {
         var attempt = new Liveness.Attempt(thread.clientId, thread.server, invocation, startNanos);
         try {
             record(thread, Op.Type.OK, client.invoke(thread.server, action), null);
+            thread.latest = new Completion(engine.clients().recentRequests(thread.clientId), Optional.empty());
             liveness.succeeded(attempt);
         } catch (RpcError e) {
             if (e.isMalformedReply()) {
                 countMalformed(attempt.node(), invocation, e);
             }
+            boolean isResult = client.isExpectedRefusal(e) && e.code() != RpcError.TXN_CONFLICT;
+            thread.latest = new Completion(
+                    engine.clients().recentRequests(thread.clientId), isResult ? Optional.empty() : Optional.of(e));
             liveness.failed(attempt, e, client.isExpectedRefusal(e));
-            thread.failure = client.isExpectedRefusal(e) ? Optional.empty() : Optional.of(e);
             boolean hadNoEffect = (e.isDefinite() && client.believesErrors()) || client.changesNothing(action);
             record(thread, hadNoEffect ? Op.Type.FAIL : Op.Type.INFO, action, Op.error(e));
             if (engine.faults().log().wasOut(attempt.node(), startNanos)) {
@@ -190,7 +211,8 @@ final class ClientPool<A> {
 
     /** Names the request that the node got. An operation may have another name, such as {@code assign}. */
     private void countMalformed(String server, Op<A> invocation, RpcError error) {
-        String request = engine.clients().lastRequestType(invocation.clientId()).orElse(invocation.f());
+        List<ClientRequest> sent = engine.clients().recentRequests(invocation.clientId());
+        String request = sent.isEmpty() ? invocation.f() : sent.getLast().type();
         String text = server + " sent a malformed reply to " + request + ": " + error.getMessage();
         var first = new Anomaly("malformed answer", 1, text, Anomaly.Severity.FAILS, Evidence.of(invocation));
         malformed = Optional.of(malformed.map(Anomaly::again).orElse(first));
@@ -219,9 +241,8 @@ final class ClientPool<A> {
         return thread(thread).clientId;
     }
 
-    /** Returns the error of a thread's latest operation, unless a working node may give it, as for a failed cas. */
-    Optional<RpcError> failure(int thread) {
-        return thread(thread).failure;
+    Completion latestCompletion(int thread) {
+        return thread(thread).latest;
     }
 
     boolean hasClient(String clientId) {

@@ -1,6 +1,7 @@
 package bench.run;
 
 import bench.audit.Audit;
+import bench.history.Op;
 import bench.workload.Generator;
 import bench.workload.Options;
 import bench.workload.Workload;
@@ -26,6 +27,8 @@ import sim.engine.Engine;
 /** Decides which client thread starts which operation, and when: at the workload's rate, or as a script says. */
 final class Dispatcher<A> {
     private final Engine engine;
+    private final Workload<A> workload;
+    private final Trial trial;
     private final Options options;
     private final Generator<A> generator;
     private final RandomGenerator random;
@@ -37,14 +40,16 @@ final class Dispatcher<A> {
 
     private Runnable onIdleThread = () -> {};
     private int nextInTurn;
-    private Optional<OpenLoopLoad<A>> openLoop = Optional.empty();
+    private Optional<LoadRun<A>> openLoop = Optional.empty();
 
     Dispatcher(Engine engine, Workload<A> workload, Trial trial) {
         this.engine = engine;
+        this.workload = workload;
+        this.trial = trial;
         this.options = trial.options();
         this.generator = generator(workload, trial, engine.randomness().stream("generator"));
         this.random = engine.randomness().stream("crew"); // Another name would change the history of every seed.
-        this.clients = new ClientPool<>(engine, workload, trial, generator::observe);
+        this.clients = new ClientPool<>(engine, workload, trial, this::observe);
         idle.set(0, options.concurrency());
     }
 
@@ -61,6 +66,11 @@ final class Dispatcher<A> {
         return trial.isAudited() ? audit.auditing(plain, options) : audit.finishing(plain, options);
     }
 
+    private void observe(Op<A> op) {
+        generator.observe(op);
+        openLoop.ifPresent(load -> load.observe(op));
+    }
+
     ClientPool<A> clients() {
         return clients;
     }
@@ -68,7 +78,7 @@ final class Dispatcher<A> {
     /** Starts generated operations for this long, and waits for the last one. */
     void generate(Duration limit) {
         if (options.isOpenLoop()) {
-            openLoop = Optional.of(new OpenLoopLoad<>(engine, options, generator, clients));
+            openLoop = Optional.of(new LoadRun<>(engine, workload, trial, generator, clients));
             await(openLoop.get()::start);
         } else {
             await(done -> generateUntil(clients.elapsedNanos() + limit.toNanos(), done));
@@ -76,7 +86,7 @@ final class Dispatcher<A> {
     }
 
     /** Returns the load of an open loop, once it has begun. */
-    Optional<OpenLoopLoad<A>> openLoop() {
+    Optional<LoadRun<A>> openLoop() {
         return openLoop;
     }
 

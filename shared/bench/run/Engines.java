@@ -29,9 +29,7 @@ final class Engines {
     static Engine seeded(Supplier<? extends Node> nodes, Trial trial, long seed, Recorder recorder) {
         var randomness = new Randomness(seed);
         var time = new VirtualTime(randomness.stream("ties"), recorder);
-        Transport transport = trial.options().isOpenLoop()
-                ? TimedTransport.warm(time, latency(trial.options()), randomness)
-                : TimedTransport.simulated(time, latency(trial.options()), randomness);
+        Transport transport = TimedTransport.simulated(time, latency(trial.options()), randomness);
         return withNodes(new Engine(config(trial, seed, false), time, transport, recorder), nodes, trial);
     }
 

@@ -3,9 +3,11 @@ package bench.run;
 import bench.history.History;
 import bench.history.Op;
 import bench.workload.Options;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import node.RpcError;
 
 /** How the nodes kept up with the clients. It covers the load alone, without the final reads. */
@@ -42,21 +44,37 @@ public sealed interface LoadStats {
     }
 
     /**
-     * A run whose requests arrived on time, however slow the replies were. A wait counts from when its request was due.
+     * A run whose requests arrived on time, however slow the replies were. The figures leave out its warm-up.
      *
-     * @param achievedRate the replies per second, apart from unexpected errors
-     * @param medianWaitMillis a lower bound unless the rate was sustained, as is {@code p99WaitMillis}
+     * @param length how long the requests arrived
+     * @param achievedRate the operations per second that succeeded
+     * @param medianWaitMillis a lower bound if the waits were still growing, as is {@code p99WaitMillis}
+     * @param longestOutageMillis is present if the run had faults
      */
-    record OpenLoop(Result result, double achievedRate, double medianWaitMillis, double p99WaitMillis, Busiest busiest)
+    record OpenLoop(
+            Result result,
+            Duration length,
+            double achievedRate,
+            double medianWaitMillis,
+            double p99WaitMillis,
+            OptionalDouble longestOutageMillis,
+            Busiest busiest)
             implements LoadStats {}
 
     /** Whether the nodes sustained the rate of an open loop, and if not, why. */
     enum Result {
+        /** A longer run would give the same figures, and the clients were served as the task demands. */
         SUSTAINED,
-        /** Requests piled up or timed out. */
-        OVERLOADED,
+        /** The run reached its limit before its figures had settled or clearly grew. */
+        UNDECIDED,
         /** Requests piled up, because every client that the options allow was waiting for a reply. */
         TOO_FEW_CLIENTS,
+        /** The replies became ever more stale. */
+        LAGGING,
+        /** Requests piled up, or waited so long that they timed out. */
+        OVERLOADED,
+        /** Some requests got no reply, although the others did not have to wait long. */
+        TIMEOUTS,
         /** The nodes replied with errors. */
         ERRORS
     }

@@ -107,7 +107,7 @@ public final class Opinions {
         History<A> history = run.history();
         var judged = new Opinions(run, findings(run, history, faults), new OperationCounts(history));
         Outcome.Stats stats = run.openLoop()
-                .map(OpenLoopLoad::stats)
+                .flatMap(LoadRun::stats)
                 .orElseGet(() -> judged.stats(run.busiest().map(busiest -> LoadStats.ClosedLoop.of(history, busiest))));
         return new Outcome(seed, history, judged.opinion(), stats, run.log(), Optional.empty(), faults);
     }
@@ -121,17 +121,14 @@ public final class Opinions {
             return Findings.of(List.of(), "the nodes did not sustain the rate");
         }
         Findings found = check(run, history, faults);
-        if (run.openLoop().isEmpty() || found.worstLagMillis() == null) {
+        if (run.openLoop().isEmpty()) {
             return found;
         }
-        var load = new History<>(history.ops().subList(0, history.finalPhase()));
-        Double lagOfLoad =
-                run.workload().checker(run.trial().options()).check(load).worstLagMillis();
         return new Findings(
                 found.anomalies(),
                 found.vacuous(),
                 found.stableLatencyMillis(),
-                lagOfLoad,
+                run.openLoop().get().maxLagMillis().orElse(null),
                 found.phenomena(),
                 found.undecided());
     }

@@ -270,13 +270,13 @@ final class WorkloadRun<A> {
         return dispatcher;
     }
 
-    Optional<OpenLoopLoad<A>> openLoop() {
+    Optional<LoadRun<A>> openLoop() {
         return dispatcher == null ? Optional.empty() : dispatcher.openLoop();
     }
 
     /** Whether the run ended because the nodes did not sustain the rate of its open loop. */
     boolean abandonedLoad() {
-        return openLoop().filter(OpenLoopLoad::wasAbandoned).isPresent();
+        return openLoop().filter(LoadRun::wasAbandoned).isPresent();
     }
 
     /** Returns the busiest node or store of a generated load that has ended. */

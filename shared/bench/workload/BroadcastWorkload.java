@@ -1,8 +1,10 @@
 package bench.workload;
 
 import bench.checker.Checker;
+import bench.checker.LagMeter;
 import bench.checker.set.SetAction;
 import bench.checker.set.SetChecker;
+import bench.checker.set.SetLag;
 import bench.edn.Notation;
 import bench.edn.SetNotation;
 import java.util.LinkedHashMap;
@@ -33,6 +35,11 @@ final class BroadcastWorkload implements Workload<SetAction> {
     @Override
     public Checker<SetAction> checker(Options options) {
         return new SetChecker();
+    }
+
+    @Override
+    public Optional<LagMeter<SetAction>> lagMeter() {
+        return Optional.of(new SetLag());
     }
 
     @Override

@@ -1,8 +1,10 @@
 package bench.workload;
 
 import bench.checker.Checker;
+import bench.checker.LagMeter;
 import bench.checker.counter.CounterAction;
 import bench.checker.counter.CounterChecker;
+import bench.checker.counter.CounterLag;
 import bench.edn.CounterNotation;
 import bench.edn.Notation;
 import java.util.ArrayList;
@@ -64,6 +66,11 @@ final class CounterWorkload implements Workload<CounterAction> {
     @Override
     public Checker<CounterAction> checker(Options options) {
         return new CounterChecker();
+    }
+
+    @Override
+    public Optional<LagMeter<CounterAction>> lagMeter() {
+        return onlyGrows ? Optional.of(new CounterLag()) : Optional.empty();
     }
 
     @Override

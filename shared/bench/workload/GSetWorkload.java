@@ -1,11 +1,14 @@
 package bench.workload;
 
 import bench.checker.Checker;
+import bench.checker.LagMeter;
 import bench.checker.set.SetAction;
 import bench.checker.set.SetChecker;
+import bench.checker.set.SetLag;
 import bench.edn.Notation;
 import bench.edn.SetNotation;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import node.Request;
@@ -30,6 +33,11 @@ final class GSetWorkload implements Workload<SetAction> {
     @Override
     public Checker<SetAction> checker(Options options) {
         return new SetChecker();
+    }
+
+    @Override
+    public Optional<LagMeter<SetAction>> lagMeter() {
+        return Optional.of(new SetLag());
     }
 
     @Override

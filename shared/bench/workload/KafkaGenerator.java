@@ -73,7 +73,7 @@ final class KafkaGenerator implements Generator<KafkaAction> {
             new LinkedHashMap<>(); // highest offsets of keys that were not polled that far
     private final Map<String, Long> polled = new LinkedHashMap<>(); // how far those were polled
     private final Map<String, Long> highest = new LinkedHashMap<>(); // highest offset of every key
-    private final Finish[] finishes; // by thread; null before the end
+    private final Finish[] finishes; // by thread; null before its first final action
     private double nextCrashNanos;
     private boolean ending;
 
@@ -149,10 +149,8 @@ final class KafkaGenerator implements Generator<KafkaAction> {
 
     @Override
     public KafkaAction nextFinal(int process, long sinceQuietNanos) {
-        if (!ending) {
-            ending = true;
-            for (int thread = 0; thread < concurrency; thread++) finishes[thread] = new Finish(highest);
-        }
+        ending = true;
+        if (finishes[process % concurrency] == null) finishes[process % concurrency] = new Finish(highest);
         var finish = finishes[process % concurrency];
         if (finish.actions < ACTIONS_BEFORE_FINAL_POLLS) {
             finish.pollingSinceNanos = sinceQuietNanos; // a slow list of the offsets takes no time from the polls

@@ -1,8 +1,10 @@
 package bench.workload;
 
 import bench.checker.Checker;
+import bench.checker.LagMeter;
 import bench.checker.kafka.KafkaAction;
 import bench.checker.kafka.KafkaChecker;
+import bench.checker.kafka.PollLag;
 import bench.edn.LogNotation;
 import bench.edn.Notation;
 import java.time.Duration;
@@ -40,6 +42,11 @@ public final class KafkaWorkload implements Workload<KafkaAction> {
     @Override
     public Checker<KafkaAction> checker(Options options) {
         return new KafkaChecker();
+    }
+
+    @Override
+    public Optional<LagMeter<KafkaAction>> lagMeter() {
+        return Optional.of(new PollLag());
     }
 
     @Override

@@ -32,8 +32,7 @@ import sim.fault.Fault;
  * @param wire what the network does to the JSON of a message
  * @param commitIntervalMillis a log's clients hold their commits until the next multiple of this; 0 for not at all
  * @param serviceTime how long a node or a store takes for each message; zero for unlimited capacity
- * @param isOpenLoop whether requests arrive at the rate however slow the replies are. {@code concurrency} is then the
- *     most clients that may be opened.
+ * @param pacing decides when operations start, and when they stop
  * @param nodeNames the names that the user gave to the nodes; empty for n0, n1 and so on
  */
 public record Options(
@@ -59,7 +58,7 @@ public record Options(
         Wire wire,
         int commitIntervalMillis,
         Duration serviceTime,
-        boolean isOpenLoop,
+        Pacing pacing,
         List<String> nodeNames) {
     public enum LatencyDist {
         CONSTANT,
@@ -78,6 +77,16 @@ public record Options(
         Wire(String note) {
             this.note = note;
         }
+    }
+
+    /** Whether operations wait for earlier replies. In an open loop, {@code concurrency} is the most clients to open. */
+    public enum Pacing {
+        /** Each client waits for its reply, as Maelstrom's do. */
+        CLOSED_LOOP,
+        /** Operations arrive at the rate until the time limit, however slow the replies are. */
+        OPEN_LOOP,
+        /** An open loop that ends before the time limit once a longer one would give the same figures. */
+        OPEN_LOOP_UNTIL_STEADY
     }
 
     public enum Topology {
@@ -107,9 +116,14 @@ public record Options(
         return changed(draft -> draft.nodeNames = List.copyOf(names));
     }
 
-    /** Returns the same run with requests that do not wait for earlier replies. */
-    public Options asOpenLoop() {
-        return changed(draft -> draft.isOpenLoop = true);
+    /** Whether operations arrive at the rate however slow the replies are. */
+    public boolean isOpenLoop() {
+        return pacing != Pacing.CLOSED_LOOP;
+    }
+
+    /** Returns the same run with another pacing. */
+    public Options with(Pacing newPacing) {
+        return changed(draft -> draft.pacing = newPacing);
     }
 
     /** The same run on another scale. */
@@ -182,7 +196,7 @@ public record Options(
         private List<String> consistencyModels = consistencyModels();
         private Numbering numbering = numbering();
         private Wire wire = wire();
-        private boolean isOpenLoop = isOpenLoop();
+        private Pacing pacing = pacing();
         private List<String> nodeNames = nodeNames();
 
         Options build() {
@@ -209,7 +223,7 @@ public record Options(
                     wire,
                     commitIntervalMillis,
                     serviceTime,
-                    isOpenLoop,
+                    pacing,
                     nodeNames);
         }
     }

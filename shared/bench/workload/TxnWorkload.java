@@ -1,14 +1,22 @@
 package bench.workload;
 
+import bench.checker.LagMeter;
+import bench.checker.txn.FirstWriteLag;
 import bench.checker.txn.MicroOp;
 import bench.checker.txn.Txn;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.Set;
 
 /** What both transactional workloads share. */
 abstract class TxnWorkload implements Workload<Txn> {
+    @Override
+    public Optional<LagMeter<Txn>> lagMeter() {
+        return Optional.of(new FirstWriteLag());
+    }
+
     @Override
     public Set<String> specificOptions() {
         return Set.of(

@@ -2,6 +2,7 @@ package bench.workload;
 
 import bench.checker.Anomaly;
 import bench.checker.Checker;
+import bench.checker.LagMeter;
 import bench.edn.Notation;
 import bench.history.History;
 import bench.history.Operation;
@@ -119,6 +120,11 @@ public interface Workload<A> {
     default Notation<A> notation() {
         throw new UnsupportedOperationException(
                 "the workload " + name() + " cannot read or write history files; override its notation()");
+    }
+
+    /** Returns a new meter for how stale the replies are under load, if this workload's replies can be stale. */
+    default Optional<LagMeter<A>> lagMeter() {
+        return Optional.empty();
     }
 
     /** For trying what a crash loses; nothing where no stage asks that of this workload. */

@@ -2,7 +2,6 @@ package sim.engine;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import node.Json;
 import node.Message;
 import node.Node;
@@ -13,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Drives a client. It receives replies only, and no fault affects it. What it throws is a bug in the test. */
 final class ClientHost extends Host {
     private final Correspondence correspondence = new Correspondence();
-    private final List<String> recentRequestTypes = new ArrayList<>();
+    private final List<ClientRequest> recentRequests = new ArrayList<>();
 
     ClientHost(Engine engine, String id, Node node, NodeEnvironment environment) {
         super(engine, id, node, environment);
@@ -29,6 +28,9 @@ final class ClientHost extends Host {
         Message message = envelope.message();
         correspondence.received(message).ifPresent(engine.incidents()::warn);
         if (message.inReplyTo() != null) {
+            if (!recentRequests.isEmpty()) {
+                recentRequests.add(recentRequests.removeLast().repliedAt(loop().nanoTime()));
+            }
             node.receive(correspondence.asAsked(message));
         }
     }
@@ -36,16 +38,18 @@ final class ClientHost extends Host {
     @Override
     void sending(Message message) {
         correspondence.sent(message);
-        recentRequestTypes.add(message.type());
+        long nowNanos = loop().nanoTime();
+        recentRequests.add(new ClientRequest(message.type(), message.dest(), nowNanos, nowNanos));
     }
 
-    Optional<String> lastRequestType() {
-        return recentRequestTypes.reversed().stream().findFirst();
+    List<ClientRequest> recentRequests() {
+        return List.copyOf(recentRequests);
     }
 
     List<String> takeRequestTypes() {
-        List<String> types = List.copyOf(recentRequestTypes);
-        recentRequestTypes.clear();
+        var types = new ArrayList<String>(recentRequests.size());
+        recentRequests.forEach(request -> types.add(request.type()));
+        recentRequests.clear();
         return types;
     }
 
@@ -55,10 +59,21 @@ final class ClientHost extends Host {
 
     /** Ends the open request to {@code server} with an indefinite error, as a broken connection would. */
     void disconnect(String server) {
+        breakRequest(server, correspondence.openRequestTo(server).orElseThrow());
+    }
+
+    /** As {@link #disconnect}, for any number of open requests. Returns whether there were any. */
+    boolean disconnectAll(String server) {
+        List<Long> unanswered = correspondence.unansweredTo(server);
+        unanswered.forEach(msgId -> loop().after(0, () -> breakRequest(server, msgId)));
+        return !unanswered.isEmpty();
+    }
+
+    private void breakRequest(String server, long msgId) {
         ObjectNode error = Json.MAPPER
                 .createObjectNode()
                 .put("type", "error")
-                .put("in_reply_to", correspondence.openRequestTo(server).orElseThrow())
+                .put("in_reply_to", msgId)
                 .put("code", RpcError.CRASH)
                 .put("text", "the judge killed " + server + " before it replied");
         node.receive(new Message(server, id, error));

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import node.Json;
 import node.Message;
@@ -22,6 +21,7 @@ public final class Clients {
     private final Map<String, ClientHost> open = new HashMap<>();
     private final Set<String> closed = new HashSet<>();
     private final Set<String> disconnected = new HashSet<>();
+    private boolean noticesCrashes;
 
     Clients(Engine engine, boolean countFromOne) {
         this.engine = engine;
@@ -74,14 +74,30 @@ public final class Clients {
         return open.containsKey(client) && open.get(client).isWaitingFor(server);
     }
 
-    /** Returns the last of the types that {@link #takeRequestTypes} would return. */
-    public Optional<String> lastRequestType(String client) {
-        return open.get(client).lastRequestType();
+    /** Returns the requests whose types {@link #takeRequestTypes} would return. */
+    public List<ClientRequest> recentRequests(String client) {
+        return open.get(client).recentRequests();
     }
 
     /** Returns the type of each request that {@code client} has sent since the last call of this method. */
     public List<String> takeRequestTypes(String client) {
         return open.get(client).takeRequestTypes();
+    }
+
+    /** From now on, the crash of a simulated node breaks its clients' connections, as the crash of a process does. */
+    public void noticeCrashes() {
+        noticesCrashes = true;
+    }
+
+    void crashed(String server) {
+        if (noticesCrashes) {
+            open.forEach((id, client) -> {
+                boolean wasConnected = client.disconnectAll(server);
+                if (wasConnected) {
+                    disconnected.add(id);
+                }
+            });
+        }
     }
 
     /** Tells the clients that are waiting for {@code server} that their connection is broken. */

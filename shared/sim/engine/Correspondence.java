@@ -46,6 +46,17 @@ final class Correspondence {
         return Optional.ofNullable(lastMsgId).filter(id -> server.equals(destination(id)) && !answered.get(index(id)));
     }
 
+    /** Returns the ids of all requests to {@code server} that have had no reply. */
+    List<Long> unansweredTo(String server) {
+        var ids = new ArrayList<Long>();
+        for (int index = answered.nextClearBit(0); index < asked.size(); index = answered.nextClearBit(index + 1)) {
+            if (server.equals(asked.get(index))) {
+                ids.add(firstMsgId + index);
+            }
+        }
+        return ids;
+    }
+
     /** Notes what the client gets; gives what is wrong with it. */
     Optional<Warning> received(Message message) {
         var request = message.inReplyTo();

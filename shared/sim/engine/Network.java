@@ -41,6 +41,7 @@ public final class Network {
 
     private long instantNanos;
     private boolean rewritesJson;
+    private boolean imitatesMaelstrom = true;
     private TrafficGrowth growth; // null until it is measured
 
     Network(Engine engine, Transport transport, Duration serviceTime) {
@@ -83,6 +84,15 @@ public final class Network {
     /** Passes every later message on as {@link MaelstromJson} describes. */
     public void rewriteJsonAsMaelstrom() {
         rewritesJson = true;
+    }
+
+    /**
+     * Drops two of Maelstrom's habits, which would distort the figures of a load. A message no longer waits in the {@link
+     * Mailbox} behind one that is still on its way, and the {@link TransitTime} no longer shrinks as the run goes on.
+     */
+    public void stopImitatingMaelstrom() {
+        imitatesMaelstrom = false;
+        transport.skipWarmUp();
     }
 
     void send(Envelope unsent, OptionalInt writtenBytes) {
@@ -154,8 +164,13 @@ public final class Network {
 
     private void deliver(Envelope envelope, long latencyNanos) {
         Mailbox mailbox = mailboxes.get(envelope.dest());
-        if (mailbox != null) { // otherwise the receiver is a client that has closed since
+        if (mailbox == null) {
+            return; // The receiver is a client that has closed since.
+        }
+        if (imitatesMaelstrom || latencyNanos == 0) {
             mailbox.put(envelope, latencyNanos);
+        } else {
+            loop.after(latencyNanos, () -> mailbox.put(envelope, 0));
         }
     }
 
@@ -185,6 +200,11 @@ public final class Network {
         var counts = new TreeMap<String, Long>();
         queues.forEach((id, queue) -> counts.put(id, queue.handled()));
         return counts;
+    }
+
+    /** Returns how long a node or a store takes for each message. */
+    public Duration serviceTime() {
+        return serviceTime;
     }
 
     public Traffic traffic() {

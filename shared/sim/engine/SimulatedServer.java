@@ -79,6 +79,7 @@ public final class SimulatedServer<N extends Node> implements Server {
             engine.observer().crashed(id);
             host.stop();
             disk.crash();
+            engine.clients().crashed(id);
         }
     }
 

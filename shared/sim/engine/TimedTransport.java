@@ -1,6 +1,6 @@
 package sim.engine;
 
-import java.util.function.LongSupplier;
+import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 import node.Loop;
@@ -11,36 +11,36 @@ public final class TimedTransport implements Transport {
     private final Loop loop;
     private final Latency latency;
     private final RandomGenerator random;
-    private final LongSupplier transitNanos;
+    private final Optional<TransitTime> transit;
 
-    private TimedTransport(Loop loop, Latency latency, RandomGenerator random, LongSupplier transitNanos) {
+    private TimedTransport(Loop loop, Latency latency, RandomGenerator random, Optional<TransitTime> transit) {
         this.loop = loop;
         this.latency = latency;
         this.random = random;
-        this.transitNanos = transitNanos;
+        this.transit = transit;
     }
 
     /** Returns a transport for virtual time, which adds a {@link TransitTime} to every message. */
     public static Transport simulated(Loop loop, Latency latency, Randomness randomness) {
         RandomGenerator random = randomness.stream("latency", loop::nanoTime);
-        return new TimedTransport(loop, latency, random, new TransitTime(random)::nextNanos);
-    }
-
-    /** As {@link #simulated}, but without the warm-up, which would make a run look faster for having more messages. */
-    public static Transport warm(Loop loop, Latency latency, Randomness randomness) {
-        RandomGenerator random = randomness.stream("latency", loop::nanoTime);
-        return new TimedTransport(loop, latency, random, TransitTime.warm(random)::nextNanos);
+        return new TimedTransport(loop, latency, random, Optional.of(new TransitTime(random)));
     }
 
     /** Returns a transport for real time, in which passing a message on takes time by itself. */
     public static Transport realTime(Loop loop, Latency latency, Randomness randomness) {
-        return new TimedTransport(loop, latency, randomness.stream("latency", loop::nanoTime), () -> 0);
+        return new TimedTransport(loop, latency, randomness.stream("latency", loop::nanoTime), Optional.empty());
+    }
+
+    @Override
+    public void skipWarmUp() {
+        transit.ifPresent(TransitTime::skipWarmUp);
     }
 
     @Override
     public boolean carry(Envelope envelope, long extraNanos, ObjLongConsumer<Envelope> mailbox) {
+        long transitNanos = transit.isPresent() ? transit.get().nextNanos() : 0;
         loop.after(
-                transitNanos.getAsLong() + extraNanos,
+                transitNanos + extraNanos,
                 () -> mailbox.accept(envelope, envelope.involvesClient() ? 0 : latency.drawNanos(random)));
         return true;
     }

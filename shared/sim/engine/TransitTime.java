@@ -48,11 +48,9 @@ public final class TransitTime {
         this.random = random;
     }
 
-    /** Returns the times of a network that has carried so many messages that it gets no faster. */
-    static TransitTime warm(RandomGenerator random) {
-        var times = new TransitTime(random);
-        times.messages = Long.MAX_VALUE / 2;
-        return times;
+    /** From now on, gives the times of a network that has carried so many messages that it gets no faster. */
+    void skipWarmUp() {
+        messages = Long.MAX_VALUE / 2;
     }
 
     /** Returns the transit time of the next message. */

@@ -15,6 +15,9 @@ public interface Transport {
      */
     boolean carry(Envelope envelope, long extraNanos, ObjLongConsumer<Envelope> mailbox);
 
+    /** Makes the times of later messages those of a network that has been in use for long. */
+    default void skipWarmUp() {}
+
     /** Returns what decides which old states a store shows, or nothing if they are random. */
     default Optional<Choice> choiceOf(String store) {
         return Optional.empty();

@@ -16,6 +16,9 @@ import score.plot.LoadPlot;
  * @param options the words of its command that follow the nodes
  */
 record LoadSweep(int version, int seeds, List<String> options, List<Curve> curves) {
+    /** Version 1 has the same fields, but its runs did not wait for a steady state. */
+    static final int VERSION = 2;
+
     private static final Markup MARKUP = Markup.ASCIIDOC;
 
     /**
@@ -52,6 +55,10 @@ record LoadSweep(int version, int seeds, List<String> options, List<Curve> curve
     /** Returns its section of the stage's page. */
     String text(Versions versions, PlotFiles plots) {
         var blocks = new ArrayList<>(List.of(MARKUP.heading("Under load")));
+        if (version < VERSION) {
+            blocks.add("WARNING: This sweep is out of date, because its runs did not wait for a steady state. Repeat it"
+                    + " with the command below.\n");
+        }
         var command = new ArrayList<>(List.of("./jbang", "score"));
         var sweeps = new ArrayList<Sweeps.OfAnswer>();
         for (Curve stored : curves) {
@@ -66,9 +73,9 @@ record LoadSweep(int version, int seeds, List<String> options, List<Curve> curve
         command.addAll(options);
         Grid capacities = new LoadTables(MARKUP).capacities(sweeps);
         blocks.add(plots.add("load", LoadPlot.DESCRIPTION, new LoadPlot(sweeps).svg()));
-        blocks.add("A dashed line leads to the first rate that a design does not sustain.\n");
+        blocks.add("The sweep had the options " + MARKUP.literal(String.join(" ", options)) + ".\n");
         blocks.add("." + capacities.title() + "\n" + capacities.inAsciiDoc().asciiDoc("%autowidth"));
-        String method = LoadTables.method(seeds, sweeps.getFirst()) + "\n";
+        String method = version < VERSION ? "" : LoadTables.method(seeds, sweeps.getFirst()) + "\n";
         blocks.add(StagePage.folded("How to repeat this sweep", method, MARKUP.command(command)));
         return Markup.join(blocks);
     }

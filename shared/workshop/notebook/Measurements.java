@@ -95,7 +95,7 @@ record Measurements(Path folder, Consumer<String> warnings) {
     }
 
     private StoredJson<LoadSweep> loadFile(Stage stage) {
-        return new StoredJson<>(folder.resolve(stage.id() + "-load.json"), LoadSweep.class);
+        return new StoredJson<>(folder.resolve(stage.id() + "-load.json"), LoadSweep.class, LoadSweep.VERSION);
     }
 
     /** @throws UserError if its file is damaged */

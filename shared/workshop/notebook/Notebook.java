@@ -30,7 +30,6 @@ import score.Scoring;
 import score.SweepArgument;
 import score.Sweeps;
 import workshop.ProjectPaths;
-import workshop.StoredJson;
 import workshop.Workspace;
 import workshop.exercise.Exercise;
 import workshop.judge.Build;
@@ -64,14 +63,16 @@ public final class Notebook {
                     + " version.\n";
         }
         boolean hasReplaced = measured.add(versions.attributed(sweep, version.get()), versions::relocated);
-        return saved()
+        return saved(versions.stage())
                 + (hasReplaced
                         ? "It replaces your earlier sweep of this constant, which had other code or options.\n"
                         : "");
     }
 
-    private String saved() {
-        return "Saved. To put it on your page for this stage, run: " + launcher() + " score --notebook\n";
+    /** The command names the stage, because a plain {@code --notebook} covers only the stages that have passed. */
+    private String saved(Stage stage) {
+        return "Saved. To put it on your page for this stage, run: " + launcher() + " score --notebook " + stage.id()
+                + "\n";
     }
 
     /**
@@ -101,14 +102,15 @@ public final class Notebook {
             options.add("--processes");
         }
         boolean replaces =
-                measured.writeLoad(versions.stage(), new LoadSweep(StoredJson.VERSION, seeds, options, curves));
-        return Optional.of(saved() + (replaces ? "It replaces your earlier sweep of the rate.\n" : ""));
+                measured.writeLoad(versions.stage(), new LoadSweep(LoadSweep.VERSION, seeds, options, curves));
+        return Optional.of(saved(versions.stage()) + (replaces ? "It replaces your earlier sweep of the rate.\n" : ""));
     }
 
     private static Optional<LoadSweep.Curve> curve(Entrant node, Sweeps.OfAnswer sweep, Versions versions) {
         if (!node.isUsers()) {
             boolean isSolution = node.name().equals(node.stage().id());
-            return Optional.of(new LoadSweep.Curve(node.name() + (isSolution ? "-solution" : ""), "", sweep));
+            String name = node.name() + (isSolution ? "-solution" : "");
+            return Optional.of(new LoadSweep.Curve(name, "", sweep.named(name)));
         }
         return versions.at(node.file())
                 .flatMap(version -> versions.hashOfCode(version)

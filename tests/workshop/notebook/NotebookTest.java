@@ -200,15 +200,18 @@ class NotebookTest {
     void aSweepOfTheRateFollowsItsCodeUntilThatChanges() throws IOException {
         String options = "--service-time 10 --time-limit 2 --sweep rate=20,50 --seeds 1";
         Check.line("score first 1-solution " + options + " --workspace", workspace)
-                .passesWith("Saved.");
+                .passesWith("Saved.", "score --notebook 1");
         Files.delete(workspace.resolve("src/Stage1.java"));
         Files.createDirectory(workspace.resolve(".workshop"));
         Files.move(workspace.resolve("versions/1/first"), workspace.resolve("versions/1/renamed"));
         refresh().passes();
 
+        assertFalse(read("notebook/1.adoc").contains("out of date"));
         assertContains(
                 read("notebook/1.adoc"),
                 "== Under load",
+                "The sweep had the options",
+                "|1-solution",
                 "image::1-load.svg",
                 "renamed/Stage1.java 1-solution " + options);
         assertContains(read("notebook/1-load.svg"), "renamed");
@@ -248,6 +251,15 @@ class NotebookTest {
         assertContains(result.err(), "1.json is damaged", "Stage1.java is left out");
         assertEquals("Mine", read("README.txt"));
         assertContains(read("notebook/README.adoc"), "link:1.adoc[1]");
+    }
+
+    @Test
+    void aSweepOfTheRateInVersion1OpensAsOutOfDate() throws IOException {
+        write("notebook/measured/1-load.json", Files.readString(RELEASED.resolve("measured/1-load.json")));
+
+        refresh().passes();
+
+        assertContains(read("notebook/1.adoc"), "This sweep is out of date", "120: overloaded", "image::1-load.svg");
     }
 
     @Test

@@ -1,0 +1,100 @@
+package sim;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import node.Json;
+import node.Node;
+import node.Request;
+import node.RpcError;
+import sim.engine.ClientRequest;
+import sim.load.Arrival;
+import sim.load.LoadDriver;
+import sim.load.LoadResult;
+
+/**
+ * Requests that arrive at a {@link Cluster} at random times while its time passes, however slow the replies are. Each
+ * goes to a random node that is up, and is never retried. It fails if that node replies with an error, crashes, or does
+ * not reply within five seconds.
+ *
+ * {@snippet :
+ * Load load = cluster.startLoad(600, number -> new Save(number));
+ * cluster.runFor(ofSeconds(2));
+ * load.setRate(1_400);
+ * cluster.runFor(ofSeconds(1));
+ * Duration p99 = load.stop().second(2).p99();
+ * }
+ *
+ * <p>From the first load on, a message of the cluster takes its latency and about 0.15 ms, or 2 ms in one case of a
+ * hundred. It no longer waits behind another that is still on its way, as it does under Maelstrom.
+ */
+public final class Load {
+    private static final double MAX_RATE = 1_000_000;
+
+    /** The periods of a result's utilisation and messages are rounded outwards to multiples of this. */
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
+
+    private final Cluster<?> cluster;
+    private final IntFunction<? extends Request<?>> source;
+    private final Node client;
+    private final LoadDriver driver;
+
+    Load(Cluster<?> cluster, List<String> nodes, double perSecond, IntFunction<? extends Request<?>> source) {
+        requireValid(perSecond);
+        this.cluster = cluster;
+        this.source = source;
+        this.client = cluster.addClient(new Node() {});
+        this.driver = cluster.evaluate(() -> new LoadDriver(cluster.engine(), nodes, SAMPLE_INTERVAL, this::start));
+        setRate(perSecond);
+    }
+
+    private static void requireValid(double perSecond) {
+        if (!(perSecond >= 0 && perSecond <= MAX_RATE)) {
+            throw new IllegalArgumentException(
+                    "the rate must be between 0 and 1,000,000 requests per second, but it is " + perSecond);
+        }
+    }
+
+    private void start(Arrival arrival) {
+        Request<?> request = source.apply(arrival.number());
+        if (!(request instanceof Record record)) {
+            throw new IllegalArgumentException("a request must be a record, but the load's source returned " + request);
+        }
+        var sent = new ClientRequest(
+                Json.typeOf(record.getClass()), arrival.server(), arrival.dueNanos(), arrival.dueNanos());
+        client.go(() -> driver.end(arrival, List.of(sent), call(arrival.server(), record)));
+    }
+
+    /** A source may return requests of several types, so the type of each is known only when it runs. */
+    @SuppressWarnings("unchecked")
+    private <M extends Record & Request<R>, R extends Record> Optional<RpcError> call(String server, Record request) {
+        try {
+            client.rpc(server, (M) request, ClusterClient.DEFAULT_TIMEOUT);
+            return Optional.empty();
+        } catch (RpcError error) {
+            return Optional.of(error);
+        }
+    }
+
+    /**
+     * Sets the average number of requests per second from now on. Zero pauses the load.
+     *
+     * @throws IllegalArgumentException if the rate is negative or above a million
+     * @throws IllegalStateException if the load has been stopped
+     */
+    public void setRate(double perSecond) {
+        requireValid(perSecond);
+        if (driver.isStopped()) {
+            throw new IllegalStateException("this load has been stopped. Start another, or pause one with setRate(0)");
+        }
+        cluster.execute(() -> driver.setRate(perSecond));
+    }
+
+    /** Sends no more requests, runs the cluster until the open ones have ended, and returns the measurements. */
+    public LoadResult stop() {
+        cluster.execute(driver::stop);
+        cluster.runUntil(() -> driver.backlog() == 0, ClusterClient.DEFAULT_TIMEOUT);
+        return cluster.evaluate(driver::result);
+    }
+}
