@@ -70,6 +70,11 @@ record Plan(List<Action> actions) {
         return new Plan(actions.stream().filter(which.negate()).toList());
     }
 
+    Plan withoutCrashes() {
+        return without(action -> action instanceof Action.BeginFault begin && begin.kind() == Fault.CRASH
+                || action instanceof Action.EndFault end && end.kind() == Fault.CRASH);
+    }
+
     /** Returns this plan without one action. The end of a fault goes with its beginning. */
     Plan removing(Action action) {
         var rest = new ArrayList<>(actions);

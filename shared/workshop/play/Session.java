@@ -51,6 +51,7 @@ public final class Session {
     private Position initial = new Position(Plan.EMPTY, 0, false);
     private Position position = initial;
     private Replay latest;
+    private Optional<String> crashNote = Optional.empty();
     private int revision;
 
     private Session(Path file, Trial trial, long seed) {
@@ -197,7 +198,20 @@ public final class Session {
             throw new UserError("The checker cannot judge these requests: " + e.getMessage() + ". Remove one of them.");
         }
         position = next;
+        crashNote = base.task()
+                .flatMap(task -> Stage.find(task.stage()))
+                .filter(stage -> !stage.faultsToSurvive().contains(Fault.CRASH) && failsOnlyWithCrashes())
+                .map(stage -> "A crashed node loses its memory. Stage " + stage.id()
+                        + " does not require a node to survive that.");
         revision++;
+    }
+
+    private boolean failsOnlyWithCrashes() {
+        Plan calm = position.plan().withoutCrashes();
+        return position.isJudged()
+                && latest.verdict() == Verdict.FAIL
+                && !calm.equals(position.plan())
+                && whole(calm, position.timeNanos()).verdict() == Verdict.PASS;
     }
 
     private Replay beyond(Plan plan, long cursorNanos) {
@@ -306,15 +320,7 @@ public final class Session {
         latest.outcome().opinion().remarks().stream()
                 .filter(StepRule::isNotAppliedRemark)
                 .forEach(remark -> notes.add("In this run, " + remark + "."));
-        boolean hasCrash =
-                position.plan().all(Action.BeginFault.class).stream().anyMatch(fault -> fault.kind() == Fault.CRASH);
-        if (hasCrash && position.isJudged() && latest.verdict() == Verdict.FAIL) {
-            base.task()
-                    .flatMap(task -> Stage.find(task.stage()))
-                    .filter(stage -> !stage.faultsToSurvive().contains(Fault.CRASH))
-                    .ifPresent(stage -> notes.add("A crashed node loses its memory. Stage " + stage.id()
-                            + " does not require a node to survive that."));
-        }
+        crashNote.ifPresent(notes::add);
         boolean hasNodeChange = position.plan().all(Action.InstantFault.class).stream()
                 .anyMatch(fault -> fault.effect() instanceof NodeChange);
         if (hasNodeChange) {

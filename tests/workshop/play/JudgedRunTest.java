@@ -140,6 +140,19 @@ class JudgedRunTest {
     }
 
     @Test
+    void aCrashDoesNotExcuseAFailureThatNeedsNone() throws IOException {
+        open("2", Files.writeString(folder.resolve("impatient.java"), IMPATIENT_NODE));
+        at(505, new Command.Delay(firstMessage("next", at(500, new Command.Request("n1", "generate", "")))));
+        at(0, new Command.Request("n0", "generate", ""));
+        at(600, new Command.Crash("n2"));
+
+        PageState judged = at(700, new Command.Judge());
+
+        assertEquals("fail", judged.verdict());
+        assertFalse(judged.notes().toString().contains(CRASH_NOTE));
+    }
+
+    @Test
     void aPassGetsNoNoteAboutItsCrash() {
         open("3c", Target.named("3c").file());
         at(100, new Command.Crash("n1"));
