@@ -2,6 +2,7 @@ package junit;
 
 import bench.check.CheckResult;
 import bench.check.Run;
+import bench.check.UnusedHandlers;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.explain.Explanation;
@@ -13,6 +14,7 @@ import bench.source.SourceProblem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Turns a failed check into a report and the error that fails the test. */
 record FailedCheck(CheckResult result, TestId test, Settings settings) {
@@ -40,7 +42,10 @@ record FailedCheck(CheckResult result, TestId test, Settings settings) {
         long seed = run().seed();
         ReportFile report = ReportFile.write(Reports.of(result, ""), settings.reportFolder(), test.reportName(seed));
         String origin = RunOrigin.line(result).map(line -> "\n  " + line).orElse("");
-        String message = String.join("\n", lines) + origin + "\n" + report.line();
+        String notes = UnusedHandlers.of(result).stream()
+                .map(note -> "\n  Note: " + note)
+                .collect(Collectors.joining());
+        String message = String.join("\n", lines) + origin + notes + "\n" + report.line();
         Optional<Explanation> explanation = result.explanation().map(Found::explanation);
         return new WorkloadFailure(message, seed, run().outcome().gravest().type(), explanation, report.path());
     }

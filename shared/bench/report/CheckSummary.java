@@ -2,6 +2,7 @@ package bench.report;
 
 import bench.check.CheckResult;
 import bench.check.Run;
+import bench.check.UnusedHandlers;
 import bench.checker.Anomaly;
 import bench.checker.Findings;
 import bench.checker.Models;
@@ -165,6 +166,7 @@ public record CheckSummary(
             }
         }
         RateNote.of(result).ifPresent(note -> byKind.put("rate", note));
+        UnusedHandlers.of(result).forEach(note -> byKind.put(note, note));
         List<String> aboutLoad = result.verdict() == Verdict.PASS ? result.remarks() : List.of();
         return Stream.concat(byKind.values().stream(), aboutLoad.stream()).toList();
     }

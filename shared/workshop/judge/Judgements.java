@@ -2,6 +2,7 @@ package workshop.judge;
 
 import bench.check.CheckResult;
 import bench.check.Run;
+import bench.check.UnusedHandlers;
 import bench.checker.Anomaly;
 import bench.plan.Phase;
 import bench.report.CheckSummary;
@@ -33,10 +34,12 @@ final class Judgements {
     }
 
     private static Judgement failed(CheckResult result, Run run) {
-        List<Judgement.Problem> problems = run.outcome().anomalies().stream()
+        Stream<Judgement.Problem> anomalies = run.outcome().anomalies().stream()
                 .sorted(Comparator.comparing(Anomaly::severity))
-                .map(Judgements::problem)
-                .toList();
+                .map(Judgements::problem);
+        Stream<Judgement.Problem> handlers =
+                UnusedHandlers.of(result).stream().map(note -> new Judgement.Problem("unused handler", 1, note, false));
+        List<Judgement.Problem> problems = Stream.concat(anomalies, handlers).toList();
         String description =
                 RunOrigin.line(result).orElseGet(() -> RunDescription.of(run.trial()) + ", seed " + run.seed());
         boolean hasFlawedSource = run.outcome().anomalies().stream().anyMatch(Simulation::isOfTheSource);

@@ -4,6 +4,7 @@ import bench.check.CheckResult;
 import bench.check.Run;
 import bench.check.SimulatedRunner;
 import bench.check.TracedRun;
+import bench.check.UnusedHandlers;
 import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation.Found;
@@ -28,6 +29,14 @@ public final class Reports {
 
     /** @param ifShrunk follows the note that says that the run has been shrunk */
     public static ReportedRun of(CheckResult result, String ifShrunk) throws SourceProblem {
+        ReportedRun run = decisiveRun(result, ifShrunk);
+        for (String note : UnusedHandlers.of(result)) {
+            run = run.withNote("Note: " + note + ".");
+        }
+        return run;
+    }
+
+    private static ReportedRun decisiveRun(CheckResult result, String ifShrunk) throws SourceProblem {
         Run run = result.decisiveRun().orElseThrow();
         String name = result.request().target().name();
         String replay = result.replay(run);
