@@ -21,9 +21,9 @@ class GivenCodeTest {
                 .orElseThrow()
                 .keepIn(workspace)
                 .file();
-        Files.writeString(file, Files.readString(file).replace("offset++", "offset += 2"));
+        Files.writeString(file, Files.readString(file).replace("msg).size() - 1", "msg).size()"));
 
         Check.line("check --strict --rate 200 --time-limit 1 --seed 1", file)
-                .failsWith("poll-skip", "came from `offset + 2`");
+                .failsWith("in n0's `send_ok`", "came from `extend(");
     }
 }

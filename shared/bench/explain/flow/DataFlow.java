@@ -167,26 +167,14 @@ public final class DataFlow {
                         .flatMap(each -> each.reply().stream())
                         .toList());
         if (!isExplained && !isAboutAbsence) {
-            why.replied(repliesOf(run, witness), run.anomaly().evidence());
+            List<TracedMessage> replies = witness instanceof Witness.Collision both
+                    ? List.of(both.reply(), both.other())
+                    : List.of(witness.reply());
+            why.replied(replies, run.anomaly().evidence());
         }
         read.showLastCalls(facts);
         facts.show(read.end());
         return facts.toFinding(culprits(run.graph(), facts.firstEvent().orElseThrow(), read.end()));
-    }
-
-    /** Returns the replies that contradict each other. */
-    private static List<TracedMessage> repliesOf(FailedRun run, Witness witness) {
-        Stream<TracedMessage> others = switch (witness) {
-            case Witness.Collision both -> Stream.of(both.other());
-            case Witness.Miscomputed(var observation, var reply)
-            when reply.isError() && !observation.isEmpty() -> Stream.empty();
-            case Witness.Miscomputed _ -> run.evidence().reversed().stream().flatMap(each -> each.reply().stream());
-            default -> Stream.empty();
-        };
-        return Stream.concat(Stream.of(witness.reply()), others)
-                .distinct()
-                .limit(2)
-                .toList();
     }
 
     private static void explainMissing(

@@ -119,11 +119,8 @@ record MissingValue(
             if (!facts.hasDetails() && Value.payload(read.reply()).valueStream().anyMatch(JsonNode::isContainer)) {
                 whyNot().ifPresent(whyNot -> whyNot.returned(read.tasks()));
             }
-            boolean isExplained = facts.hasDetails()
-                    || whyNot().map(whyNot -> whyNot.read(read.reply(), evidence))
-                            .orElse(false);
-            if (!isExplained) {
-                why().replied(List.of(read.reply()), evidence);
+            if (!facts.hasDetails()) {
+                whyNot().ifPresent(whyNot -> whyNot.read(read.reply(), evidence));
             }
             facts.show(read.end());
         }
@@ -143,7 +140,7 @@ record MissingValue(
         if (refresh.isPresent()) {
             TracedMessage request = refresh.get().request();
             facts.say(request.src() + " had last read that key "
-                    + memory.graph().when(request.sent()) + memory.graph().where(request.sent()));
+                    + memory.graph().when(refresh.get().time()) + memory.graph().where(request.sent()));
             facts.show(request.sent());
             return;
         }

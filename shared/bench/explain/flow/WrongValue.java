@@ -110,19 +110,11 @@ record WrongValue(Memory memory, BackwardSlice read, Facts facts) {
         earlier.showLastCalls(facts);
     }
 
-    /** Without a recording, the last change of the reply's inputs is all that is known. */
     void explainComputation(String observation) {
         if (!observation.isEmpty()) {
             facts.observe(observation);
         }
-        boolean isStale = reportStaleRead(read);
-        if (!isStale && memory.graph().recording().isEmpty()) {
-            facts.show(read.end());
-            read.inputs().stream()
-                    .findFirst()
-                    .ifPresent(write -> facts.say("Before it replied, " + memory.describe(write))
-                            .show(write.event()));
-        }
+        reportStaleRead(read);
     }
 
     /** Returns whether a store gave the slice an old value. */

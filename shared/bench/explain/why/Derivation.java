@@ -1,11 +1,9 @@
 package bench.explain.why;
 
 import bench.explain.finding.Facts;
-import bench.explain.graph.Endpoints;
 import bench.explain.graph.Phrases;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
-import bench.slice.Location;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
 import bench.slice.StepText;
@@ -13,15 +11,15 @@ import bench.slice.TrackedObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Follows values backwards, breadth first, with one sentence for each that was computed, stored or sent. Copies between
- * variables are passed over. It follows only the operands of a step that it has named, so it leaves out the earlier rounds
- * of a loop or of a counter.
+ * Follows values backwards, breadth first, with one sentence for each that was computed. It passes over copies, and follows
+ * only the operands of a step that it has named, so it leaves out the earlier rounds of a loop or of a counter.
  */
 final class Derivation {
     private static final int MAX_VISITS = 2_000;
@@ -65,9 +63,6 @@ final class Derivation {
 
     private void explain(Step step, boolean isStart) {
         Step origin = step.origin();
-        List<Step> stops = step.copies().stream()
-                .flatMap(copy -> copy != step && isStop(copy) ? Stream.of(copy) : writeOfRecord(copy).stream())
-                .toList();
         if (step.object().filter(TrackedObject::isState).isPresent() && !isStart) {
             return; // It is only the container of what matters.
         }
@@ -76,51 +71,24 @@ final class Derivation {
         boolean isSameCode = StepText.expression(origin).equals(StepText.expression(step));
         boolean isInline = origin.task() == step.task() && isSameCode;
         int sentencesBefore = sentences;
-        if (origin.is(Kind.RECEIVED)
-                && origin.place().isEmpty()
-                && origin.inputs().isEmpty()) {
-            origin.control()
-                    .filter(_ -> isStart && !stops.isEmpty())
-                    .ifPresent(message -> say(
-                            step,
-                            " was the sender of "
-                                    + Words.quote(words.message(message).text()) + " "
-                                    + words.graph().when(origin.event()) + via(stops, step)));
-        } else if (origin.is(Kind.SENT)) {
-            if (isStart
-                    && sentences == 0
-                    && !isRelay(origin, step)
-                    && (step.is(Kind.SENT)
-                                    && Endpoints.isClient(words.message(step).dest())
-                            || stops.stream().anyMatch(Step::isChange))) {
-                say(
-                        step,
-                        " came from " + Words.name(words.message(origin)) + " "
-                                + words.graph().when(origin.event()) + via(stops, step));
-            }
-        } else if (origin.is(Kind.CONSTANT)) {
-            explainConstant(step, origin, isStart || !stops.isEmpty());
+        if (origin.is(Kind.SENT) || origin.is(Kind.RECEIVED)) {
+            return; // The trace shows the message, and the code that passed its value on is seldom wrong.
+        }
+        if (origin.is(Kind.CONSTANT)) {
+            explainConstant(step, origin, isStart || step.copies().stream().anyMatch(Derivation::leavesTask));
         } else if (isInline) {
             StateNote.of(origin, words)
                     .filter(note -> isStart || !note.changes().isEmpty())
                     .filter(note -> !isOrdinarySize(origin, note))
                     .ifPresent(note -> say(step, " on " + step.node() + ": " + note.text()));
         } else if (origin.place().isPresent()
-                && !origin.is(Kind.RECEIVED)
                 && !isObvious(origin, step)
                 && !isSameField
                 && !(isSameCode && origin.node().equals(step.node()))) {
             String verb = origin.is(Kind.REMOVAL) ? " was removed by " : " came from ";
             String note =
                     StateNote.of(origin, words).map(each -> "; " + each.text()).orElse("");
-            say(
-                    step,
-                    verb
-                            + StepWords.withValues(origin)
-                            + words.at(origin)
-                            + on(origin, step)
-                            + via(stops, step)
-                            + note);
+            say(step, verb + StepWords.withValues(origin) + words.at(origin) + on(origin, step) + via(step) + note);
         }
         if (sentences > sentencesBefore || isInline) {
             pending.addAll(operandsOf(origin));
@@ -133,49 +101,14 @@ final class Derivation {
                 && note.changes().stream().allMatch(change -> change.is(Kind.WRITE) && change.task() != read.task());
     }
 
-    /** A message that given code has built has no recorded source, so its trail ends at itself or at a copy. */
-    private boolean isRelay(Step origin, Step use) {
-        return use.is(Kind.SENT)
-                && words.message(origin).type().equals(words.message(use).type());
-    }
-
     private static boolean isObvious(Step origin, Step use) {
         boolean isOwnCounter = origin.node().equals(use.node())
                 && StepText.expression(origin).equals(StepText.expression(use) + " + 1");
         return isOwnCounter || StepText.expression(origin).matches("(new \\w+|\\w+\\.of|id|peers|nodes)\\(\\)");
     }
 
-    /** If a step took its value out of a record, returns the write that had stored that record. */
-    private static Optional<Step> writeOfRecord(Step read) {
-        boolean isAccessor =
-                read.is(Kind.RESULT) && read.location().map(Location::key).equals(Optional.of(read.method()));
-        return read.operands().stream()
-                .filter(_ -> isAccessor)
-                .flatMap(record -> record.copies().stream().takeWhile(copy -> !copy.is(Kind.SENT)))
-                .filter(copy -> copy.is(Kind.WRITE) && copy.touchesState())
-                .findFirst();
-    }
-
-    private boolean isStop(Step copy) {
-        return copy.is(Kind.WRITE) && copy.touchesState() && copy.task() != 0
-                || copy.is(Kind.SENT) && (words.message(copy).isBetweenNodes() || isPartOfStoredValue(copy))
-                || isChoice(copy);
-    }
-
-    private boolean isPartOfStoredValue(Step sent) {
-        return Endpoints.isService(words.message(sent).dest())
-                && StepText.expression(sent).contains("[");
-    }
-
-    /** Whether a number was picked from a local list by a computed position, or was the lower of two. */
-    private static boolean isChoice(Step copy) {
-        boolean isPick = copy.method().equals("get")
-                && !copy.touchesState()
-                && copy.operands().getLast().origin().is(Kind.OPERATOR)
-                && !copy.operands().getLast().is(Kind.VARIABLE);
-        return copy.source().isPresent()
-                && copy.scalar().isPresent()
-                && (isPick || copy.method().equals("min"));
+    private static boolean leavesTask(Step copy) {
+        return copy.is(Kind.WRITE) && copy.touchesState() && copy.task() != 0 || copy.is(Kind.SENT);
     }
 
     /** A constant says little. What matters is why the line with it ran. */
@@ -210,9 +143,6 @@ final class Derivation {
             TracedMessage message = words.message(step);
             return StepWords.value(step) + " in " + Words.name(message) + " to " + message.dest();
         }
-        if (step.isChange()) {
-            return "The new value " + StepWords.value(step);
-        }
         boolean isElsewhere = !step.node().isEmpty()
                 && starts.stream().noneMatch(start -> start.node().equals(step.node()));
         // A variable's step is its assignment. A collection that is filled after that had other contents at its use.
@@ -230,30 +160,21 @@ final class Derivation {
         return isClear || origin.node().isEmpty() ? "" : " on " + origin.node();
     }
 
-    private String via(List<Step> stops, Step use) {
-        Step origin = use.origin();
-        stops.stream()
-                .filter(stop -> stop.is(Kind.SENT))
-                .limit(1)
-                .forEach(stop -> facts.show(words.message(stop).sent()));
-        List<String> names = stops.stream()
-                .map(stop -> switch (stop.kind()) {
-                    case SENT -> Words.name(words.message(stop));
-                    case WRITE -> StepWords.target(stop) + (stop.place().equals(origin.place()) ? "" : words.at(stop));
-                    default ->
-                        StepWords.code(stop)
-                                + (stop.method().equals("get")
-                                        ? " of "
-                                                + StepWords.value(
-                                                        stop.operands().getFirst(), stop)
-                                        : "")
-                                + words.at(stop);
-                })
-                .distinct()
-                .filter(name -> !name.equals(StepWords.code(use)))
-                .limit(MAX_STOPS)
-                .toList();
-        return names.isEmpty() ? "" : ", via " + Phrases.list(names.reversed());
+    /** Names the fields and the messages between nodes that a value went through. */
+    private String via(Step use) {
+        var names = new LinkedHashSet<String>();
+        for (Step copy : use.copies()) {
+            if (copy != use && copy.is(Kind.WRITE) && leavesTask(copy)) {
+                names.add(StepWords.target(copy)
+                        + (copy.place().equals(use.origin().place()) ? "" : words.at(copy)));
+            } else if (copy != use && copy.is(Kind.SENT) && words.message(copy).isBetweenNodes()) {
+                names.add(Words.name(words.message(copy)));
+                facts.show(words.message(copy).sent());
+            }
+        }
+        names.remove(StepWords.code(use));
+        List<String> latest = names.stream().limit(MAX_STOPS).toList();
+        return latest.isEmpty() ? "" : ", via " + Phrases.list(latest.reversed());
     }
 
     private void say(Step step, String predicate) {
@@ -263,11 +184,7 @@ final class Derivation {
         boolean isNewHere = described.add(step.node() + StepText.expression(step) + code);
         if (isNewCode
                 || step.is(Kind.SENT)
-                || isNewHere
-                        && (origin.touchesState()
-                                || origin.is(Kind.CONSTANT)
-                                || StepText.isFormula(origin)
-                                || step.copies().stream().anyMatch(Derivation::isChoice))) {
+                || isNewHere && (origin.touchesState() || origin.is(Kind.CONSTANT) || StepText.isFormula(origin))) {
             sentences++;
             facts.detail(subject(step) + predicate);
         }

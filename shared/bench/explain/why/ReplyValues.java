@@ -7,6 +7,8 @@ import bench.slice.Step.Kind;
 import bench.slice.StepText;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses the values of a reply that the checker's evidence is about. */
@@ -27,10 +29,18 @@ final class ReplyValues {
                         .flatMap(ReplyValues::leaves)
                         .filter(leaf -> !isEcho(leaf, request))
                         .toList();
+        // A long reply may hold an offset with the same digits, but only the value itself came from a message.
+        OptionalInt named = IntStream.range(0, computed.size())
+                .filter(index -> computed.get(index).origin().is(Kind.SENT))
+                .filter(index -> computed.get(index)
+                        .scalar()
+                        .equals(Optional.ofNullable(evidence.value()).map(String::valueOf)))
+                .max();
+        if (named.isEmpty() && computed.size() > 1) {
+            return List.of(); // Any choice among them would be a guess.
+        }
         // An offset or a key stands before its value.
-        int named =
-                computed.stream().map(Step::scalar).toList().lastIndexOf(Optional.of(String.valueOf(evidence.value())));
-        int end = named < 0 || evidence.value() == null ? computed.size() : named + 1;
+        int end = named.orElse(computed.size() - 1) + 1;
         return computed.subList(Math.max(0, end - MAX_VALUES), end).reversed();
     }
 

@@ -5,7 +5,6 @@ import bench.explain.finding.Facts;
 import bench.explain.graph.EventGraph;
 import bench.explain.graph.TracedMessage;
 import bench.explain.graph.Words;
-import bench.slice.Location;
 import bench.slice.Slice;
 import bench.slice.Step;
 import bench.slice.Step.Kind;
@@ -39,25 +38,11 @@ public final class Why {
         this.words = new StepWords(graph);
     }
 
-    /** Explains those values of the replies that the evidence is about. Of replies that differ, only what differs. */
+    /** Explains those values of the replies that the evidence is about. */
     public void replied(List<TracedMessage> replies, Evidence evidence) {
-        List<Step> values = replies.stream()
-                .distinct()
+        explain(replies.stream()
                 .flatMap(reply -> valuesOf(reply, evidence).stream())
-                .toList();
-        List<Step> differing =
-                values.stream().filter(value -> !isAgreed(value, replies)).toList();
-        explain(differing.isEmpty() ? values : differing);
-    }
-
-    private static boolean isAgreed(Step value, List<TracedMessage> replies) {
-        String field = value.location().map(Location::key).orElse("");
-        return replies.stream().allMatch(reply -> reply.body().has(field))
-                && replies.stream()
-                                .map(reply -> reply.body().get(field))
-                                .distinct()
-                                .count()
-                        < replies.size();
+                .toList());
     }
 
     List<Step> valuesOf(TracedMessage reply, Evidence evidence) {
@@ -74,20 +59,12 @@ public final class Why {
         return race.isPresent();
     }
 
-    /** Explains a change of a field, or a request that changed a store. */
+    /** Explains a change of a field, or a request that changed a store, by a shared object or by its condition. */
     public void changed(int event) {
         change(event).filter(Step::isChange).ifPresent(change -> {
             boolean isShared = reportAlias(change);
             if (!isShared) {
-                Stream<Step> values =
-                        change.is(Kind.WRITE) ? Stream.of(change) : change.operands().getFirst().operands().stream();
-                Stream<Step> keys = change.key()
-                        .map(Stream::of)
-                        .orElse(change.operands().stream()
-                                .filter(each -> each.scalar().isPresent()));
-                explain(Stream.of(reportGuard(change, "made that change").stream(), values, keys)
-                        .flatMap(steps -> steps)
-                        .toList());
+                explain(reportGuard(change, "made that change"));
             }
         });
     }

@@ -153,7 +153,8 @@ public final class WhyNot {
             if (copy.isPresent()) {
                 Step write = copy.get();
                 facts.detail("It used " + StepWords.target(write) + " instead. " + words.actor(write)
-                        + " had read the key " + graph.when(read.sent()) + ", and then " + words.action(write));
+                        + " had read the key "
+                        + graph.when(read.deliveries().getFirst().start()) + ", and then " + words.action(write));
                 facts.show(read.sent()).showsDecision();
                 words.event(write).ifPresent(facts::show);
                 return true;
@@ -380,6 +381,11 @@ public final class WhyNot {
                 .isPresent();
     }
 
+    private static boolean isStoredMessage(Step value) {
+        return (value.origin().is(Kind.SENT) || value.origin().is(Kind.RECEIVED))
+                && value.copies().stream().anyMatch(copy -> copy.isChange() && copy.touchesState());
+    }
+
     private boolean report(Stream<Omission> candidates) {
         Optional<Omission> first = candidates.findFirst();
         first.ifPresent(omission -> {
@@ -389,12 +395,15 @@ public final class WhyNot {
             facts.decide(omission.sentence(words, taint, value)
                     + condition.map(each -> ", because " + each.text(words)).orElse(""));
             int details = facts.detailCount();
+            List<Step> operands = condition.map(Condition::operands).orElseGet(omission::arguments);
             boolean isExplained = tests.stream().anyMatch(why::reportIndependence);
             if (!isExplained) {
-                why.explain(condition.map(Condition::operands).orElseGet(omission::arguments));
+                why.explain(operands);
             }
             // The branch may well be right if it stored the value instead, or if its operands came from elsewhere.
-            if (!storedInstead(omission) && facts.detailCount() == details) {
+            boolean isLocal =
+                    facts.detailCount() == details && operands.stream().noneMatch(WhyNot::isStoredMessage);
+            if (!storedInstead(omission) && isLocal) {
                 facts.blame(tests.stream().findFirst().orElse(omission.step()).place());
             }
         });
