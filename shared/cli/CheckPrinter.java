@@ -109,7 +109,7 @@ final class CheckPrinter {
         try (var _ = showProgress(request)) {
             result = Checks.run(Plan.of(request), monitor);
         }
-        table.print(result, verbosity.verbose, toExplain(result));
+        table.print(result, verbosity.verbose);
         if (result.decisiveRun()
                 .filter(run -> !run.failed() && run.trial().stress().isPresent())
                 .isPresent()) {
@@ -163,15 +163,10 @@ final class CheckPrinter {
                 .with(search.flaws());
         if (!summary.failed() && result.verdict() == Verdict.FAIL) {
             print("The search found nothing in " + summary.runs() + " small runs, but a full run fails.");
-            table.print(result, verbosity.verbose, toExplain(result));
+            table.print(result, verbosity.verbose);
             return explain(result);
         }
-        table.print(
-                summary,
-                result.firstFailure()
-                        .filter(_ -> toExplain(result).isEmpty())
-                        .map(result::replay)
-                        .orElse(""));
+        table.print(summary, result.firstFailure().map(result::replay).orElse(""));
         if (isInterrupted()) {
             printInterrupted(result);
         } else if (summary.failure() != null && !verbosity.noStory) {
@@ -201,14 +196,6 @@ final class CheckPrinter {
         return new Checked(explained, CheckSummary.of(explained));
     }
 
-    private Optional<Run> toExplain(CheckResult result) {
-        boolean isExplained = !isInterrupted()
-                && !verbosity.noStory
-                && !isBroker(result.request())
-                && result.obstacle().isEmpty();
-        return result.firstFailure().filter(_ -> isExplained);
-    }
-
     /** The table has already said so of a check that did not fail. */
     private void printInterrupted(CheckResult result) {
         if (result.verdict() == Verdict.FAIL) {
@@ -229,9 +216,6 @@ final class CheckPrinter {
             }
         } else if (result.obstacle().isPresent()) {
             addedAnomalies(failed, result).forEach(anomaly -> print("    " + anomaly.type() + ": " + anomaly.text()));
-            if (failed.obstacle().isEmpty()) {
-                print("        replay: " + result.replay(run));
-            }
             print("    no explanation: " + result.obstacle().get());
             if (verbosity.trace) {
                 printRecorded(run.outcome());

@@ -162,7 +162,7 @@ final class BadNodeTest {
                 "echo is null");
         assertEquals(1, check.linesWith("    malformed answer ").size());
         assertEquals(1, check.linesWith("    unanswered ").size());
-        assertEquals(1, check.linesWith(": ./jbang check ").size(), "one replay serves both anomalies");
+        assertEquals(1, check.linesWith("replay: ./jbang check ").size(), "one replay serves both anomalies");
     }
 
     @Test

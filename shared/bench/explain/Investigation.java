@@ -45,6 +45,9 @@ public final class Investigation {
     /** Given code makes most of a node's state changes. In a longer run, finding their lines is too slow. */
     private static final long MAX_DETAILED_MESSAGES = 2_000;
 
+    /** The budget of an explanation, in {@linkplain Shrinker#steps steps}. A larger run is explained from its messages. */
+    private static final long MAX_PROBED_STEPS = 30_000;
+
     /** The story of a broken rule needs no states. Only the report shows them. */
     private static final long MAX_STATE_VALUES_FOR_RULE = 2_000_000;
 
@@ -127,7 +130,11 @@ public final class Investigation {
     }
 
     /** A loop or a silence looks the same in a run of any size, so it needs no shrinking. A flood allows none. */
-    private Optional<Found> explainStall(String subject, Failure failure, String replay) throws SourceProblem {
+    private Optional<Found> explainStall(String subject, Failure original, String replay) throws SourceProblem {
+        Optional<Failure> calm = Shrinker.floodWithoutFaults(replays::run, original);
+        Failure failure = calm.orElse(original);
+        var experiment = calm.map(
+                _ -> new Experiment(true, "The flood also occurs without faults, and this explains that run."));
         Optional<FailedRun> run =
                 failure.outcome().violation().isPresent() ? Optional.empty() : StallReplay.of(failure, replays);
         Optional<Finding> finding = failure.outcome().gravest().has(Symptom.Flood.class)
@@ -137,8 +144,7 @@ public final class Investigation {
             return Optional.empty();
         }
         EventGraph graph = run.get().graph();
-        Diagnosis ofStall =
-                diagnose(run.get(), Analyses.withIdentityComparison(graph, finding.get()), Optional.empty(), "");
+        Diagnosis ofStall = diagnose(run.get(), Analyses.withIdentityComparison(graph, finding.get()), experiment, "");
         Diagnosis diagnosis = Pitfalls.find(replays, failure.trial(), failure.seed(), graph, false)
                 .map(ofStall::after)
                 .orElse(ofStall);
@@ -265,6 +271,10 @@ public final class Investigation {
 
     /** Probes can slow a busy handler down until it is taken for an endless loop. Then the run does without them. */
     private TracedRun trace(Failure failure, String type) throws SourceProblem {
+        if (Shrinker.steps(failure.outcome()) > MAX_PROBED_STEPS
+                && !failure.outcome().gravest().breaksInvariant()) {
+            return traceMessages(failure, type);
+        }
         Optional<TracedRun> complete = traceWithGivenCode(failure, type);
         if (complete.isPresent()) {
             return complete.get();
@@ -277,9 +287,10 @@ public final class Investigation {
                     Trace.withLinesFrom(probed.trace().events().getLast().timeNanos() - DETAILED_END_NANOS),
                     false);
         }
-        if (isAlike(failure.outcome(), probed.outcome(), type)) {
-            return probed;
-        }
+        return isAlike(failure.outcome(), probed.outcome(), type) ? probed : traceMessages(failure, type);
+    }
+
+    private TracedRun traceMessages(Failure failure, String type) {
         var plain = Trace.withoutStates();
         var unprobed = replays.run(failure.trial(), failure.seed(), plain);
         if (isAlike(failure.outcome(), unprobed, type)) {

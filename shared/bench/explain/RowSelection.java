@@ -190,6 +190,6 @@ final class RowSelection {
                 .flatMap(nouns -> Phrases.counts(nouns).stream())
                 .toList();
         String what = counts.isEmpty() ? "some steps of the nodes" : Phrases.list(counts);
-        return new Line(Timeline.OMISSION, null, "", "Left out: " + what + ". " + ExplanationText.SEE_ALL, "");
+        return new Line(Timeline.OMISSION, null, "", "Left out: " + what + ".", "");
     }
 }

@@ -1,5 +1,6 @@
 package bench.explain;
 
+import bench.explain.graph.Phrases;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 public final class Shortening {
     private static final String ARROW = " → ";
     private static final int ALWAYS_KEPT_VALUES = 2;
+
+    /** The search takes quadratic time, and one message can hold a megabyte. */
+    private static final int MAX_SEARCHED = 20_000;
 
     /** A cas that only creates a key has the same value on both sides. */
     private static final Pattern EQUAL_SIDES = Pattern.compile("(?<=: )([^→]+) → \\1$");
@@ -45,7 +49,8 @@ public final class Shortening {
         if (text.length() <= width) {
             return text;
         }
-        var shortening = new Shortening(EQUAL_SIDES.matcher(text).replaceFirst("$1 → the same"));
+        String searched = Phrases.abbreviate(text, MAX_SEARCHED);
+        var shortening = new Shortening(EQUAL_SIDES.matcher(searched).replaceFirst("$1 → the same"));
         shortening.keepFirstDifference();
         shortening.namedBy(verdict).distinct().limit(ALWAYS_KEPT_VALUES).forEach(shortening.kept::add);
         Stream.concat(shortening.namedBy(verdict), shortening.differences())

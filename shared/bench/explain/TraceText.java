@@ -29,7 +29,7 @@ final class TraceText {
         var lines = new ArrayList<String>();
         for (Line row : rows) {
             if (row.time().equals(Timeline.OMISSION)) {
-                lines.addAll(new WordWrap(COLUMNS).rows("  " + row.what(), 2));
+                lines.addAll(new WordWrap(COLUMNS).rows("  " + row.what() + " " + ExplanationText.SEE_ALL, 2));
             } else {
                 String start = format.formatted(row.isMarked() ? ">" : margin, row.time(), row.who());
                 int room = COLUMNS - start.length();

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import bench.check.CheckResult;
 import bench.check.Monitor;
-import bench.check.Run;
 import bench.checker.Anomaly;
 import bench.checker.AnomalyTrait;
 import bench.explain.Explanation;
@@ -17,7 +16,6 @@ import bench.support.Colour;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -90,11 +88,6 @@ public final class Table {
     }
 
     public void print(CheckResult check, boolean isVerbose) {
-        print(check, isVerbose, Optional.empty());
-    }
-
-    /** @param explained a run whose explanation follows, and gives its replay command */
-    public void print(CheckResult check, boolean isVerbose, Optional<Run> explained) {
         var result = CheckSummary.of(check);
         var details = new Details(check.request().trials().getFirst().options().consistencyModels(), isVerbose);
         if (!begun) out.println(nameFormat.formatted("stage") + HEADER + (isTimed ? TIME_HEADER : ""));
@@ -132,7 +125,6 @@ public final class Table {
                                 .map(Anomaly::type)
                                 .anyMatch(anomaly.type()::equals))
                         .findFirst()
-                        .filter(run -> explained.orElse(null) != run)
                         .ifPresent(run -> out.println("        replay: " + check.replay(run)));
         }
         RunOrigin.line(check).ifPresent(origin -> out.println("    " + origin));
@@ -157,7 +149,7 @@ public final class Table {
         return seeds + (result.vacuousSeeds() == 1 ? " was" : " were") + " vacuous: " + result.vacuous();
     }
 
-    /** @param replay the command that runs again what failed, or nothing if an explanation will give it */
+    /** @param replay the command that runs again what failed */
     public void print(SearchResult result, String replay) {
         long notBegun = result.rowsNotBegun();
         out.printf(
@@ -176,7 +168,7 @@ public final class Table {
         var failure = result.failure();
         if (failure != null) {
             out.printf("    %s: %s%n", failure.type(), Excerpt.shown(failure.text()));
-            if (!replay.isEmpty()) out.printf("        replay: %s%n", replay);
+            out.printf("        replay: %s%n", replay);
             if (failure.missedByMaelstrom()) {
                 out.println("    " + StrictnessNote.acceptedBy("Maelstrom"));
             }

@@ -59,7 +59,7 @@ record FaultPasses(SmallestFailure smallest) {
                 .distinct()
                 .toList();
         Set<Act> alreadySpared = smallest.trial().spared();
-        smallest.minimize(faults, kept -> {
+        DeltaDebugging.minimize(faults, kept -> {
             Set<Act> spared = new HashSet<>(faults);
             kept.forEach(spared::remove);
             spared.addAll(alreadySpared);

@@ -20,7 +20,7 @@ record SchedulePasses(SmallestFailure smallest) {
 
     /** Drops the last operations first, because everything before them stays as it was. */
     void dropOperations() {
-        smallest.minimize(
+        DeltaDebugging.minimize(
                 smallest.cues().reversed(),
                 cues -> proposeWithEarlierChoices(smallest.trial().with(new Script(cues.reversed()))));
     }
@@ -33,7 +33,7 @@ record SchedulePasses(SmallestFailure smallest) {
 
     void dropChoices() {
         Schedule schedule = schedule();
-        smallest.minimize(
+        DeltaDebugging.minimize(
                 schedule.unusual(), kept -> smallest.propose(smallest.trial().with(schedule.usualBut(kept))));
     }
 

@@ -34,14 +34,14 @@ final class ScriptPasses {
     }
 
     void dropOperations() {
-        smallest.minimize(smallest.cues(), cues -> smallest.propose(withCues(cues)));
+        DeltaDebugging.minimize(smallest.cues(), cues -> smallest.propose(withCues(cues)));
     }
 
     /** This is expensive, and seldom finds more unless the script has become shorter since the last round. */
     void dropOperationsWithOtherSeeds() {
         int operations = smallest.cues().size();
         if (operations < operationsInLastRound && operations <= FEW_OPERATIONS) {
-            smallest.minimize(smallest.cues(), cues -> smallest.proposeWithSeeds(withCues(cues)));
+            DeltaDebugging.minimize(smallest.cues(), cues -> smallest.proposeWithSeeds(withCues(cues)));
         }
         operationsInLastRound = smallest.cues().size();
     }
@@ -78,7 +78,9 @@ final class ScriptPasses {
         Set<A> tried = new HashSet<>(); // A workload's simplifications may go in a circle.
         boolean isSimplified;
         do {
-            A current = script().actions(workload).get(index);
+            A current = new Script(List.of(smallest.cues().get(index)))
+                    .actions(workload)
+                    .getFirst();
             tried.add(current);
             isSimplified = workload.simplify(current).stream()
                     .filter(action -> !tried.contains(action))

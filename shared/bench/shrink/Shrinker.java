@@ -1,11 +1,15 @@
 package bench.shrink;
 
+import bench.checker.Symptom;
 import bench.run.Failure;
 import bench.run.Outcome;
 import bench.run.Script;
 import bench.run.Trial;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import sim.event.Recorder;
+import sim.explore.Mishap;
 
 /**
  * Finds a small run that fails in the {@linkplain SameFailure same way} as a large one.
@@ -20,13 +24,16 @@ public final class Shrinker {
         Outcome run(Trial trial, long seed, Recorder recorder);
     }
 
-    /** A runner throws this to give up a run, which ends the shrinking. It is an error, so that nodes do not catch it. */
+    /** Ends the shrinking. A runner throws it to give up a run. It is an error, so that nodes do not catch it. */
     public static final class Abandoned extends Error {
         private static final long serialVersionUID = 1;
     }
 
+    private static final long BYTES_PER_STEP = 1_000;
+
     private final Budget budget;
     private final SmallestFailure smallest;
+    private boolean isCutShort;
 
     /** @param anomaly the type of anomaly that a smaller run must still have */
     public Shrinker(Runner runner, String anomaly, Failure original) {
@@ -44,7 +51,7 @@ public final class Shrinker {
                 shrinkRandomRun();
             }
         } catch (Abandoned _) {
-            budget.cutShort();
+            isCutShort = true;
         }
         return smallest.failure();
     }
@@ -97,7 +104,36 @@ public final class Shrinker {
 
     /** Whether it had to end before the passes were done. */
     public boolean isCutShort() {
-        return budget.isCutShort();
+        return isCutShort;
+    }
+
+    /** Returns what a run costs: its messages, or the kilobytes that its servers sent if those are more. */
+    public static long steps(Outcome outcome) {
+        return Math.max(outcome.stats().allMessages(), outcome.stats().serverBytes() / BYTES_PER_STEP);
+    }
+
+    /**
+     * Returns the same flood in a run without faults, if the failure is a flood that had some and needs none. A flood is
+     * too slow to shrink further. But a fault makes correct code retry, and those retries would get the blame.
+     */
+    public static Optional<Failure> floodWithoutFaults(Runner runner, Failure failure) {
+        if (!isFlood(failure.outcome()) || failure.outcome().faults().entries().isEmpty()) {
+            return Optional.empty();
+        }
+        Trial calm = withoutFaults(failure.trial());
+        Outcome outcome = runner.run(calm, failure.seed(), Recorder.NONE);
+        return isFlood(outcome) ? Optional.of(new Failure(calm, outcome)) : Optional.empty();
+    }
+
+    private static boolean isFlood(Outcome outcome) {
+        return outcome.failsFor(Outcome.NODE_FAILURE) && outcome.gravest().has(Symptom.Flood.class);
+    }
+
+    /** Returns the same trial with no partition and no other fault. */
+    public static Trial withoutFaults(Trial trial) {
+        return trial.schedule()
+                .map(schedule -> trial.with(schedule.with(new Mishap.None())))
+                .orElseGet(() -> trial.with(trial.options().struckBy(false, Set.of())));
     }
 
     /** Returns a trial without a schedule in which the operations of {@code script} start about a second apart. */

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import sim.event.Recorder;
 import sim.event.Trace;
@@ -80,19 +79,12 @@ final class SmallestFailure {
         return proposeWithSeeds(trial, options().faults().isEmpty() ? MIN_SEEDS : affordable);
     }
 
-    /** Calls {@code proposal} with ever smaller sublists of {@code all}. */
-    <T> void minimize(List<T> all, Predicate<List<T>> proposal) {
-        DeltaDebugging.minimize(all, proposal, budget::isCutShort);
-    }
-
     private boolean tryRun(Run run) {
         Trial trial = run.trial();
-        if (budget.isCutShort() || !trial.workload().canRun(trial.options()) || rejected.contains(run)) {
+        if (!trial.workload().canRun(trial.options()) || rejected.contains(run)) {
             return false;
         }
-        if (!budget.requestRun()) {
-            return false;
-        }
+        budget.requireStepsLeft();
         Trace trace = sameFailure.needsUndisturbedFailure() ? Trace.withoutStates() : null;
         var candidate =
                 new Failure(trial, runner.run(trial, run.seed(), Objects.requireNonNullElse(trace, Recorder.NONE)));
@@ -107,10 +99,10 @@ final class SmallestFailure {
 
     /** A broken invariant ends its run. So a trial with less in it may fail later, and be the larger run. */
     private boolean endsLater(Outcome outcome) {
-        return sameFailure.breaksInvariant() && steps(outcome) > steps(failure.outcome());
+        return sameFailure.breaksInvariant() && length(outcome) > length(failure.outcome());
     }
 
-    private static long steps(Outcome outcome) {
+    private static long length(Outcome outcome) {
         return outcome.stats().invocations() + outcome.faults().entries().size();
     }
 }

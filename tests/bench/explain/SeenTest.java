@@ -62,8 +62,26 @@ class SeenTest {
         String text = seen(Check.line(
                 "check " + NODES + "5b-retries-old-payload.java --rate 370 --time-limit 0.015 --key-count 1 --seed 3"));
 
-        assertContains(text, "from {msgs: [701]} to {msgs: [702]}", "`longer` came from");
-        assertFalse(text.contains("`base` ({msgs: []})") || text.contains(" on n1"), text);
+        assertContains(text, "from {msgs: [701]} to {msgs: [702]}");
+        assertFalse(text.contains("came from"), text);
+    }
+
+    /** The reply lacks a message, and has an offset with the same digits. */
+    @Test
+    @FullRun
+    void noOtherNumberIsTracedInPlaceOfAMissingOne() {
+        String text = seen(Check.line("check 5a " + NODES + "5a-evicts-entries.java"));
+
+        assertFalse(text.contains("came from"), text);
+    }
+
+    @Test
+    @FullRun
+    void aRunThatStaysLargeIsExplainedFromItsMessages() {
+        Check check = Check.line("check 6c " + NODES + "6c-full-queue.java");
+
+        check.failsWith("partly shrunk", "Left out: ");
+        assertContains(check.out().replaceAll("\\s+", " "), "too large to trace the nodes' state");
     }
 
     @Test
@@ -88,6 +106,7 @@ class SeenTest {
     /** Returns the output with each run of white space as one space. */
     private static String seen(Check check) {
         check.failsWith("  Seen: ").omits("Fields read");
+        assertContains(check.out().substring(0, check.out().indexOf('✗')), "replay: ./jbang check ");
         assertFalse(check.lines().stream().anyMatch(line -> line.matches(" *\\d+ \\| .*")), check::toString);
         String text = check.out().replaceAll("\\s+", " ");
         assertFalse(text.matches(".*(did not read that|(no|any) (later )?message to).*"), text);

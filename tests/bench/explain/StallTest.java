@@ -81,6 +81,15 @@ class StallTest {
     }
 
     @Test
+    void messagesThatMultiplyAreNotBlamedOnAPartition() {
+        Check check = Check.line("check 3c tests/bench/explain/nodes/3c-forwards-again.java --rate 1.3 --time-limit 3.2"
+                + " --nemesis-interval 1 --seed 1");
+
+        check.failsWith("floods the network", "also occurs without faults").omits("dropped");
+        assertBegins(check, "in a loop, and multiply", "although it had already received it", "send to 3 nodes");
+    }
+
+    @Test
     void aHandlerThatAwaitsAnIdleTimer() throws IOException {
         Check check = echo("flushed.await(() -> flushes > 0);", "if (!isBusy) flushes++;", "--node-count 1");
         assertBegins(check, "at line 10, and nothing ended that wait", "because `isBusy` at line 11");

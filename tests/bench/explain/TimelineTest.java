@@ -126,6 +126,13 @@ class TimelineTest {
     }
 
     @Test
+    void onlyTheBeginningOfAHugeMessageIsSearched() {
+        String batch = "replicate " + "{key: 1, value: 5} ".repeat(10_000) + "{key: 2, value: 742}";
+
+        assertEquals("replicate {key: 1, value: 5}…", Shortening.of(batch, 30, "742 was lost"));
+    }
+
+    @Test
     void aShortenedCasKeepsTheValueAtIssueAndShowsEqualSidesOnce() {
         String claim = "{id: 29fbb6fefca10afe, commits: {}, sends: {key: 3, msg: 702} {key: 4, msg: 701}}";
 

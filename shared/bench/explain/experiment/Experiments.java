@@ -52,16 +52,12 @@ public record Experiments(Failure failure, FailedRun run, Replays replays) {
         if (faults.isEmpty()) {
             return Optional.empty();
         }
-        var trial = failure.trial();
-        var calm = trial.schedule()
-                .map(schedule -> trial.with(schedule.with(new Mishap.None())))
-                .orElseGet(() -> trial.with(trial.options().struckBy(false, Set.of())));
         var nouns = faults.stream()
                 .map(act -> FaultPhrases.noun(act.fault()))
                 .distinct()
                 .toList();
         var removed = nouns.size() > 1 ? "faults" : Plural.noun(faults.size(), nouns.getFirst());
-        return repeat(calm, "without the " + removed);
+        return repeat(Shrinker.withoutFaults(failure.trial()), "without the " + removed);
     }
 
     private Optional<Experiment> withCurrentStores() {

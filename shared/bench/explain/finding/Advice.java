@@ -29,6 +29,7 @@ public enum Advice {
     CHANGE_RETRY("The store rejected the same request each time. Change it before you retry."),
     WAIT_FOR_RESPONSE("Wait longer than a round trip before you send a message again."),
     SEND_ONLY_CHANGES("Do not send a peer the same values again once it has responded."),
+    FORWARD_ONLY_NEW("Pass a message on only if it is new to this node."),
     BATCH("Send several values per message."),
     USE_FEWER_LINKS("Send each value along fewer links, so that it reaches each node once.");
 

@@ -98,7 +98,11 @@ public final class Stall {
 
     private static void reportFlood(EventGraph graph, Facts facts) {
         List<Cycle> cycles = Cycles.ofFlood(graph);
-        if (!cycles.isEmpty()) {
+        boolean isRefused = !cycles.isEmpty() && cycles.getFirst().ending() == Exchange.Ending.REFUSED;
+        Optional<ForwardingLoop> loop = isRefused ? Optional.empty() : ForwardingLoop.in(graph);
+        if (loop.isPresent()) {
+            loop.get().report(facts);
+        } else if (!cycles.isEmpty()) {
             var report = new CycleReport(graph, facts);
             report.showTurn(cycles.getFirst());
             report.showOtherRefusals(cycles);
