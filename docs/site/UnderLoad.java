@@ -34,7 +34,7 @@ record UnderLoad(List<Sweeps.OfAnswer> sweeps, Optional<BigDecimal> rate) implem
 
     @Override
     public String svg() {
-        return new LoadPlot(sweeps).svg();
+        return new LoadPlot(sweeps, rate).svg();
     }
 
     @Override

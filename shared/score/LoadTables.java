@@ -140,7 +140,8 @@ public record LoadTables(Markup markup) {
         return sustained(sweep).reversed().stream().findFirst();
     }
 
-    private static Optional<Sweeps.Row> firstNotSustained(Sweeps.OfAnswer sweep) {
+    /** Returns the first row after the last of the {@link #sustained} ones. */
+    public static Optional<Sweeps.Row> firstNotSustained(Sweeps.OfAnswer sweep) {
         int index = highestSustained(sweep).map(sweep.rows()::indexOf).orElse(-1);
         return sweep.rows().stream().skip(index + 1L).findFirst();
     }

@@ -40,19 +40,12 @@ public record LoadPlot(List<Sweeps.OfAnswer> sweeps, Optional<BigDecimal> rateOf
         List<Point> curve = LoadTables.sustained(sweep).stream()
                 .map(row -> point(row, false))
                 .toList();
-        Optional<Point> limit = limit(sweep).map(row -> point(row, true));
+        Optional<Point> limit = LoadTables.firstNotSustained(sweep).map(row -> point(row, true));
         if (!curve.isEmpty()) {
             chart.curve(design, name, curve, curve.getLast());
             limit.ifPresent(point -> chart.leap(design, curve.getLast(), point));
         }
         limit.ifPresent(point -> chart.mark(design, curve.isEmpty() ? name : "", point));
-    }
-
-    /** Returns the first row after the last sustained one. */
-    private static Optional<Sweeps.Row> limit(Sweeps.OfAnswer sweep) {
-        List<Sweeps.Row> sustained = LoadTables.sustained(sweep);
-        int next = sustained.isEmpty() ? 0 : sweep.rows().indexOf(sustained.getLast()) + 1;
-        return sweep.rows().stream().skip(next).findFirst();
     }
 
     /** A sweep skips the rates above one that fails, so its last row stands for them. */
@@ -67,7 +60,7 @@ public record LoadPlot(List<Sweeps.OfAnswer> sweeps, Optional<BigDecimal> rateOf
         List<Sweeps.Row> below = sweep.rows().stream()
                 .filter(row -> row.value().compareTo(rate) <= 0)
                 .toList();
-        boolean isPastLimit = limit(sweep).filter(below::contains).isPresent();
+        boolean isPastLimit = LoadTables.firstNotSustained(sweep).filter(below::contains).isPresent();
         if (measured.isEmpty() && !isPastLimit) {
             return "not measured";
         }
