@@ -12,14 +12,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import kv.Kv;
 import node.Condition;
-import node.Loop;
+import node.Json;
+import node.Mutex;
 import node.Node;
 import node.Notice;
 import node.Parallel;
@@ -29,29 +29,28 @@ import tools.jackson.databind.JsonNode;
 /**
  * Stage 5c: an efficient Kafka-style log, stored in lin-kv and cached on every node.
  *
- * <p>As in stage 5b, a node stores data by claiming a free slot with a compare-and-set, and a taken slot never changes.
- * But all logs share one sequence of slots, which hold both sends and commits. Every node applies the slots in order, so
- * all nodes give each message the same offset, and a restarted node gets everything back.
+ * <p>All logs share one sequence of slots. As in stage 5b, a compare-and-set claims a free slot, and a taken slot never
+ * changes. Every node applies the slots in order, so all nodes give each message the same offset.
  *
- * <p>A node caches taken slots, but never trusts a slot to be still free. It replies to a poll only after the store has
- * confirmed where the sequence ends, so polls have no lag. Requests that arrive together share that call to the store.
- * Messages between the nodes only save reads: a node needs nothing but lin-kv to serve.
+ * <p>Requests that arrive together form a round. A node hands the round's batch of writes to the writer, the node that
+ * announced the latest slot. If that takes too long, the node claims a slot itself, which makes it the writer. Two
+ * writers are slow but never wrong: the store decides every slot, and a batch that is stored twice is applied once.
  */
 class LogNode extends Node {
     /** How long a round waits for more requests. A longer wait saves messages, and delays every reply. */
     private static final Duration LINGER = Duration.ofMillis(3);
 
-    /** The maximum number of messages per key in the reply to a poll. A client polls again for the rest. */
-    private static final int PAGE_SIZE = 50;
+    /** A batch or a claim of this size takes no further writes. */
+    private static final int FULL_BYTES = 500_000;
 
-    private static final int MAX_RUNNING_ROUNDS = 2;
-    private static final int MAX_BLIND_SKIP = 7;
-    private static final int MAX_SKIP = 15;
+    private static final int MIN_TIMEOUT_MILLIS = 50;
+    private static final int MAX_WIDTH = 32;
+    private static final int MAX_WRITING_TASKS = 2;
+    private static final int PAGE_SIZE = 50;
     private static final int READ_BATCH_SIZE = 5;
     private static final int MAX_READ_AHEAD = 500;
     private static final int MAX_CACHED_SLOTS = 10_000;
 
-    // tag::messages[]
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
 
     record SendOk(long offset) {}
@@ -71,66 +70,79 @@ class LogNode extends Node {
     record ListCommittedOffsets(List<String> keys) implements Request<ListCommittedOffsetsOk> {}
 
     record ListCommittedOffsetsOk(Map<String, Long> offsets) {}
-    // end::messages[]
 
-    // tag::state[]
-    /** The content of a slot. The ID tells two claims with equal sends apart. */
-    record Claim(String id, List<Send> sends, Map<String, Long> commits) {
-        static final Claim EMPTY = new Claim("empty", List.of(), Map.of());
+    // tag::claim[]
+    /** The content of a slot. */
+    record Claim(String writer, List<Batch> batches) {}
+
+    record Batch(BatchId id, List<Send> sends, Map<String, Long> commits) {
+        boolean writes() {
+            return !sends.isEmpty() || !commits.isEmpty();
+        }
     }
 
-    /** Where a message is stored: its slot, and its index among that slot's sends. */
-    record Position(long slot, int index) {}
+    /** A session numbers its batches from 1, and begins the next one only when the last is done. */
+    record BatchId(String node, long session, long number) {}
+    // end::claim[]
+
+    /** Where a message is stored: its slot, the index of its batch there, and its index in that batch. */
+    record Position(long slot, int batch, int send) {}
+
+    /** Applying the batch fills in the offsets of its sends. */
+    record Round(Batch batch, List<Long> offsets) {}
+
+    record HandOver(Batch batch) implements Notice {}
+
+    /** The writer's announcement of a slot that it has won, and of how long the store took. */
+    record Claimed(long slot, Claim claim, long millis) implements Notice {}
+
+    /** The writer's reply to a batch that needed no slot. It has found the end of the sequence. */
+    record Refreshed(BatchId id, long end) implements Notice {}
 
     private final Kv<Claim> store = new Kv<>(this, Kv.LIN, Claim.class);
     private final SequencedMap<Long, Claim> cache = new LinkedHashMap<>();
+    private final Map<Long, Mutex> readLocks = new HashMap<>();
+    private final Condition changed = new Condition(this);
 
-    /** The logs and the committed offsets reflect exactly the slots below this one. */
+    // The result of applying exactly the slots below nextSlot.
     private long nextSlot;
-
-    /** For each key, the position of the message at each offset. */
     private final Map<String, List<Position>> logs = new HashMap<>();
-
     private final Map<String, Long> committed = new HashMap<>();
-    // end::state[]
+    final Map<Long, Long> lastNumberOfSession = new HashMap<>();
 
-    // tag::round[]
-    /** Requests that share one claim, or one refresh if none of them writes. */
-    static final class Round {
-        final List<Send> sends = new ArrayList<>();
-        final Map<String, Long> commits = new TreeMap<>();
-        long slot;
-        boolean isDone;
-    }
-
-    /** The round that requests can still join, or null. */
+    // The rounds that are not done: this node's own, and those that were handed to it. Requests join the open one.
+    private final SequencedMap<BatchId, Round> pending = new LinkedHashMap<>();
+    private final List<BatchId> spareIds = new ArrayList<>();
     private Round openRound;
+    private int openBytes;
 
-    private int runningRounds;
-    private final Condition roundDone = new Condition(this);
-    // end::round[]
+    // The node that this one takes for the writer, and how many slots its own next claim tries at once.
+    String writer;
+    private Duration timeout = Duration.ofMillis(MIN_TIMEOUT_MILLIS);
+    private int width = 1;
+    private int writingTasks;
 
-    // tag::handlers[]
     LogNode() {
         on(Send.class, this::append);
         on(Poll.class, this::poll);
         on(CommitOffsets.class, this::commit);
         on(ListCommittedOffsets.class, this::list);
-        on(Claimed.class, notice -> learn(notice.slot(), notice.claim()));
+        on(HandOver.class, notice -> writeForPeer(notice.batch()));
+        on(Claimed.class, this::follow);
+        on(Refreshed.class, this::finish);
+        whenInitialised(() -> writer = id());
     }
-    // end::handlers[]
 
-    // tag::requests[]
     private SendOk append(Send request) {
-        var round = joinRound();
-        int index = round.sends.size();
-        round.sends.add(request);
+        var round = joinRound(sizeOf(request));
+        int index = round.batch().sends().size();
+        round.batch().sends().add(request);
         awaitEnd(round);
-        return new SendOk(logs.get(request.key()).lastIndexOf(new Position(round.slot, index)));
+        return new SendOk(round.offsets().get(index));
     }
 
     private PollOk poll(Poll request) {
-        awaitEnd(joinRound());
+        awaitEnd(joinRound(0));
         var pages = new TreeMap<String, List<Entry>>();
         Parallel.forEach(this, request.offsets().keySet(), key -> {
             long from = Math.max(0, request.offsets().get(key));
@@ -144,134 +156,166 @@ class LogNode extends Node {
         });
         return new PollOk(pages);
     }
-    // end::requests[]
 
-    // tag::commit[]
     /** A committed offset only grows, so the store need not be told of one that it is known to have reached. */
     private CommitOffsetsOk commit(CommitOffsets request) {
         var higher = new TreeMap<>(request.offsets());
         higher.entrySet().removeIf(commit -> commit.getValue() <= committed.getOrDefault(commit.getKey(), -1L));
         if (!higher.isEmpty()) {
-            var round = joinRound();
-            raise(round.commits, higher);
+            var round = joinRound(sizeOf(higher));
+            raise(round.batch().commits(), higher);
             awaitEnd(round);
         }
         return new CommitOffsetsOk();
     }
 
     private ListCommittedOffsetsOk list(ListCommittedOffsets request) {
-        awaitEnd(joinRound());
+        awaitEnd(joinRound(0));
         var offsets = new TreeMap<String, Long>();
-        for (var key : request.keys()) {
-            if (committed.containsKey(key)) {
-                offsets.put(key, committed.get(key));
-            }
-        }
+        request.keys().stream().filter(committed::containsKey).forEach(key -> offsets.put(key, committed.get(key)));
         return new ListCommittedOffsetsOk(offsets);
     }
-    // end::commit[]
 
-    // tag::rounds[]
-    private Round joinRound() {
-        if (openRound == null) {
-            openRound = new Round();
-            after(LINGER, this::runRound);
+    private Round joinRound(int bytes) {
+        if (openRound == null || openBytes >= FULL_BYTES) {
+            var id = spareIds.isEmpty() ? new BatchId(id(), random().nextLong(), 1) : spareIds.removeLast();
+            var batch = new Batch(id, new ArrayList<>(), new TreeMap<>());
+            openRound = new Round(batch, new ArrayList<>());
+            openBytes = 0;
+            pending.put(id, openRound);
+            after(LINGER.plusMillis(pending.size() / 4), () -> submit(batch)); // A busy node lingers longer.
         }
+        openBytes += bytes;
         return openRound;
     }
 
     /** When a round is done, this node has applied everything that any node acknowledged before the round closed. */
-    private void runRound() {
-        roundDone.await(() -> runningRounds < MAX_RUNNING_ROUNDS);
-        runningRounds++;
-        var round = openRound;
-        openRound = null; // A request that arrives from now on needs a later call to the store.
-        if (round.sends.isEmpty() && round.commits.isEmpty()) {
-            refresh();
-        } else {
-            var claim = new Claim(Long.toHexString(random().nextLong()), round.sends, round.commits);
-            round.slot = claimSlot(claim);
-            announce(round.slot, claim);
-            applyUpTo(round.slot);
-        }
-        runningRounds--;
-        round.isDone = true;
-        roundDone.signalAll();
-    }
-
     private void awaitEnd(Round round) {
-        roundDone.await(() -> round.isDone);
+        changed.await(() -> isDone(round.batch()));
     }
-    // end::rounds[]
 
-    // tag::claim[]
-    /** Lies above every slot that this node has tried, or knows to be taken. */
-    private long frontier;
+    private boolean isDone(Batch batch) {
+        return !pending.containsKey(batch.id());
+    }
 
-    /** Puts the claim into exactly one slot, and returns that slot. */
-    private long claimSlot(Claim claim) {
-        long slot = chooseSlot(0);
-        for (int skip = 0; !tryClaim(slot, claim); skip = Math.min(2 * skip + 1, MAX_SKIP)) {
-            if (skip > MAX_BLIND_SKIP) {
-                refresh(); // After so many refusals, this node may be far behind.
+    private void submit(Batch batch) {
+        while (!isDone(batch)) {
+            if (writer.equals(id())) {
+                write(batch);
+            } else {
+                handOver(batch);
             }
-            slot = chooseSlot(skip);
         }
-        return slot;
+        spareIds.add(new BatchId(id(), batch.id().session(), batch.id().number() + 1));
     }
 
-    /** Guesses a free slot. A node that keeps losing skips ahead of its rivals. */
-    long chooseSlot(int skip) {
-        long slot = frontier + skip;
-        frontier = slot + 1;
-        return slot;
+    /** Returns when the batch is done, or there is a new writer. After a timeout, that is this node. */
+    void handOver(Batch batch) {
+        openRound = null; // A request that arrives from now on needs a later call to the store.
+        var asked = writer;
+        send(asked, new HandOver(batch));
+        if (!changed.await(() -> isDone(batch) || !writer.equals(asked), timeout)) {
+            writer = id();
+        }
     }
-    // end::claim[]
 
-    // tag::tryClaim[]
+    private void writeForPeer(Batch batch) {
+        pending.put(batch.id(), new Round(batch, new ArrayList<>()));
+        write(batch);
+        pending.remove(batch.id()); // If there is a new writer, the peer hands the batch over again.
+    }
+
+    /** Returns when the batch is done, or there is a new writer. Batches that wait meanwhile share the next claim. */
+    private void write(Batch batch) {
+        changed.await(() -> writingTasks == 0, timeout); // The other task's request or reply may be lost.
+        changed.await(() -> writingTasks < MAX_WRITING_TASKS);
+        writingTasks++;
+        while (!isDone(batch) && writer.equals(id())) {
+            var batches = oldestBatches();
+            if (batches.stream().anyMatch(Batch::writes)) {
+                claimSlots(new Claim(id(), batches));
+            } else {
+                refreshFor(batches);
+            }
+        }
+        writingTasks--;
+        changed.signalAll();
+    }
+
+    private List<Batch> oldestBatches() {
+        openRound = null; // It need not linger, as the store is called anyway.
+        var batches = new ArrayList<Batch>();
+        int bytes = 0;
+        for (var round : pending.values()) {
+            if (bytes < FULL_BYTES) {
+                batches.add(round.batch());
+                bytes += sizeOf(round.batch());
+            }
+        }
+        return batches;
+    }
+
+    private static int sizeOf(Object value) {
+        return Json.toText(value).length();
+    }
+
+    private void refreshFor(List<Batch> batches) {
+        refresh();
+        for (var batch : batches) {
+            var notice = new Refreshed(batch.id(), nextSlot);
+            finish(notice);
+            if (!batch.id().node().equals(id())) {
+                send(batch.id().node(), notice);
+            }
+        }
+    }
+
+    /** A node that has missed an announcement cannot finish. It times out, and reads that slot from the store. */
+    private void finish(Refreshed notice) {
+        if (nextSlot >= notice.end()) {
+            pending.remove(notice.id());
+            changed.signalAll();
+        }
+    }
+
+    /** A node that keeps losing claims several slots at once, to overtake a writer that it cannot reach. */
+    private void claimSlots(Claim claim) {
+        var wins = Parallel.map(this, range(nextSlot, nextSlot + width), slot -> tryClaim(slot, claim));
+        width = wins.contains(true) ? 1 : Math.min(2 * width, MAX_WIDTH);
+        if (wins.contains(false)) {
+            refresh();
+        }
+    }
+
     /** Succeeds if the slot is free or already holds this claim, so it is safe to repeat. */
     private boolean tryClaim(long slot, Claim claim) {
+        var start = now();
         boolean isOurs = retry(() -> store.casOrCreate("slot " + slot, claim, claim));
         if (isOurs) {
-            learn(slot, claim);
+            long millis = Duration.between(start, now()).toMillis();
+            var announcement = new Claimed(slot, claim, millis);
+            follow(announcement);
+            peers().forEach(peer -> send(peer, announcement));
         }
         return isOurs;
     }
-    // end::tryClaim[]
 
-    // tag::announce[]
-    record Claimed(long slot, Claim claim) implements Notice {}
-
-    /** Needs no acknowledgement: a peer that misses this reads the slot from the store. */
-    private void announce(long slot, Claim claim) {
-        for (var peer : peers()) {
-            send(peer, new Claimed(slot, claim));
+    /** Only an announcement names the writer. A slot from the store may be that of a node beyond a partition. */
+    private void follow(Claimed announcement) {
+        if (announcement.slot() + 1 >= nextSlot) {
+            writer = announcement.claim().writer();
+            timeout = Duration.ofMillis(MIN_TIMEOUT_MILLIS + Math.clamp(5 * announcement.millis(), 0, 2000));
         }
+        learn(announcement.slot(), announcement.claim());
     }
-    // end::announce[]
 
-    // tag::fill[]
-    /** Fills every hole below this taken slot, so that no message can appear before it any more. */
-    private void applyUpTo(long lastSlot) {
-        while (nextSlot <= lastSlot) {
-            long end = Math.min(lastSlot + 1, nextSlot + MAX_READ_AHEAD);
-            Parallel.forEach(this, range(nextSlot, end), slot -> {
-                if (read(slot).isEmpty()) {
-                    tryClaim(slot, Claim.EMPTY);
-                }
-            });
-        }
-    }
-    // end::fill[]
-
-    // tag::refresh[]
     /** Applies all slots up to one that the store says is free. The more it finds, the more slots it reads at once. */
     private void refresh() {
         var freeSlots = new TreeSet<Long>();
         int count = 1;
         while (freeSlots.isEmpty() || nextSlot < freeSlots.first()) {
             Parallel.forEach(this, range(nextSlot, nextSlot + count), slot -> {
-                if (read(slot).isEmpty()) {
+                if (!load(slot)) {
                     freeSlots.add(slot);
                 }
             });
@@ -282,93 +326,76 @@ class LogNode extends Node {
     private static List<Long> range(long from, long end) {
         return LongStream.range(from, end).boxed().toList();
     }
-    // end::refresh[]
 
-    // tag::read[]
-    /** Returns what the slot holds, or nothing if it is free. Only a taken slot is cached. */
-    private Optional<Claim> read(long slot) {
-        if (cache.containsKey(slot)) {
-            return Optional.of(cache.get(slot));
+    /** Brings the slot into the cache, and returns false if it is free. */
+    private boolean load(long slot) {
+        if (!cache.containsKey(slot)) {
+            retry(() -> store.read("slot " + slot)).ifPresent(claim -> learn(slot, claim));
         }
-        var claim = retry(() -> store.read("slot " + slot));
-        claim.ifPresent(found -> learn(slot, found));
-        return claim;
+        return cache.containsKey(slot);
     }
-    // end::read[]
 
-    // tag::learn[]
     /** A node can learn of slots in any order, and more than once. It applies each once, in order. */
     private void learn(long slot, Claim claim) {
         cache.put(slot, claim);
-        frontier = Math.max(frontier, slot + 1);
         while (cache.containsKey(nextSlot)) {
-            apply(nextSlot, cache.get(nextSlot));
+            var batches = cache.get(nextSlot).batches();
+            for (int index = 0; index < batches.size(); index++) {
+                apply(batches.get(index), index);
+                pending.remove(batches.get(index).id());
+            }
             nextSlot++;
         }
         if (cache.size() > MAX_CACHED_SLOTS) {
             cache.pollFirstEntry();
         }
+        changed.signalAll();
     }
 
-    private void apply(long slot, Claim claim) {
-        for (int index = 0; index < claim.sends().size(); index++) {
-            var log = logs.computeIfAbsent(claim.sends().get(index).key(), unused -> new ArrayList<>());
-            log.add(new Position(slot, index));
+    void apply(Batch batch, int index) {
+        var id = batch.id();
+        if (id.number() <= lastNumberOfSession.getOrDefault(id.session(), 0L)) {
+            return; // An earlier slot has this batch too.
         }
-        raise(committed, claim.commits());
+        lastNumberOfSession.put(id.session(), id.number());
+        var offsets = isDone(batch) ? new ArrayList<Long>() : pending.get(id).offsets();
+        for (var send : batch.sends()) {
+            var log = logs.computeIfAbsent(send.key(), _ -> new ArrayList<>());
+            log.add(new Position(nextSlot, index, offsets.size()));
+            offsets.add(log.size() - 1L);
+        }
+        raise(committed, batch.commits());
     }
 
     private static void raise(Map<String, Long> offsets, Map<String, Long> commits) {
         commits.forEach((key, offset) -> offsets.merge(key, offset, Math::max));
     }
-    // end::learn[]
 
-    // tag::page[]
-    /** Returns a page of the log from this offset on. It reads the messages in batches, each in one round trip. */
+    /** Returns a page of the log from this offset on. It reads several messages in each round trip. */
     private List<Entry> page(String key, long from) {
         var log = logs.getOrDefault(key, List.of());
         long end = from + Math.min(PAGE_SIZE, log.size() - from);
         var page = new ArrayList<Entry>();
         for (long first = from; first < end; first += READ_BATCH_SIZE) {
-            page.addAll(readBatch(log, range(first, Math.min(first + READ_BATCH_SIZE, end))));
+            var offsets = range(first, Math.min(first + READ_BATCH_SIZE, end));
+            page.addAll(Parallel.map(this, offsets, offset -> entry(log, offset)));
         }
         return page;
     }
 
-    List<Entry> readBatch(List<Position> log, List<Long> offsets) {
-        return Parallel.map(this, offsets, offset -> entry(log, offset));
-    }
-
-    final Entry entry(List<Position> log, long offset) {
+    /** Tasks that miss the same slot take turns, so only the first one asks the store. */
+    Entry entry(List<Position> log, long offset) {
         var position = log.get(Math.toIntExact(offset));
-        var sends = readTaken(position.slot()).sends();
-        return new Entry(offset, sends.get(position.index()).msg());
+        readLocks.computeIfAbsent(position.slot(), _ -> new Mutex(this)).run(() -> load(position.slot()));
+        readLocks.remove(position.slot());
+        var batch = cache.get(position.slot()).batches().get(position.batch());
+        return new Entry(offset, batch.sends().get(position.send()).msg());
     }
-    // end::page[]
 
-    // tag::readTaken[]
-    /** For each slot that is being read, the tasks that wait for it. */
-    private final Map<Long, List<Loop.Await<Claim>>> readers = new HashMap<>();
-
-    /** Returns a slot that is known to be taken. Tasks that miss it in the cache share one read. */
-    private Claim readTaken(long slot) {
-        Loop.Await<Claim> result = promise();
-        var waiting = readers.computeIfAbsent(slot, _ -> new ArrayList<>());
-        waiting.add(result);
-        if (waiting.size() == 1) {
-            var claim = read(slot).orElseThrow();
-            readers.remove(slot).forEach(reader -> reader.complete(claim));
-        }
-        return result.get();
-    }
-    // end::readTaken[]
-
-    // tag::prefetch[]
     /** Loads a page's slots into the cache, while the consumer works on the page before it. */
     void prefetch(String key, long from) {
         go(() -> page(key, from));
     }
-    // end::prefetch[]
 
     void main() {
         serve();

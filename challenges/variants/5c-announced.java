@@ -12,7 +12,7 @@
 import node.Notice;
 
 /** A node sends each claim that has won to its peers, which then need neither a read nor a refusal to learn of it. */
-final class AnnouncingNode extends SequenceNode {
+class AnnouncingNode extends SequenceNode {
     // tag::announce[]
     record Claimed(long slot, Claim claim) implements Notice {}
 

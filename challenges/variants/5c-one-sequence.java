@@ -82,12 +82,12 @@ class SequenceNode extends Node {
 
     /** Claims the first free slot of the sequence, and returns the message's offset in its own log. */
     private long append(String key, JsonNode msg) {
-        long slot = claimSlot(new Claim(newId(), List.of(new Send(key, msg)), Map.of()));
-        return logs.get(key).lastIndexOf(new Position(slot, 0));
+        var position = write(List.of(new Send(key, msg)), Map.of());
+        return logs.get(key).lastIndexOf(position);
     }
 
     private PollOk poll(Poll request) {
-        refresh();
+        catchUp();
         var pages = new TreeMap<String, List<Entry>>();
         Parallel.forEach(this, request.offsets().keySet(), key -> {
             var page = page(key, Math.max(0, request.offsets().get(key)));
@@ -103,13 +103,13 @@ class SequenceNode extends Node {
         var higher = new TreeMap<>(request.offsets());
         higher.entrySet().removeIf(commit -> commit.getValue() <= committed.getOrDefault(commit.getKey(), -1L));
         if (!higher.isEmpty()) {
-            claimSlot(new Claim(newId(), List.of(), higher));
+            write(List.of(), higher);
         }
         return new CommitOffsetsOk();
     }
 
     private ListCommittedOffsetsOk list(ListCommittedOffsets request) {
-        refresh();
+        catchUp();
         var offsets = new TreeMap<String, Long>();
         for (var key : request.keys()) {
             if (committed.containsKey(key)) {
@@ -119,8 +119,15 @@ class SequenceNode extends Node {
         return new ListCommittedOffsetsOk(offsets);
     }
 
-    private String newId() {
-        return Long.toHexString(random().nextLong());
+    /** Stores and applies these sends and commits. Returns the position at which the sends begin. */
+    Position write(List<Send> sends, Map<String, Long> commits) {
+        var claim = new Claim(Long.toHexString(random().nextLong()), sends, commits);
+        return new Position(claimSlot(claim), 0);
+    }
+
+    /** Applies everything that any node has acknowledged so far. */
+    void catchUp() {
+        refresh();
     }
 
     /** Puts the claim into the first free slot, applies that slot, and returns it. */
@@ -190,7 +197,7 @@ class SequenceNode extends Node {
         raise(committed, claim.commits());
     }
 
-    private static void raise(Map<String, Long> offsets, Map<String, Long> commits) {
+    static void raise(Map<String, Long> offsets, Map<String, Long> commits) {
         commits.forEach((key, offset) -> offsets.merge(key, offset, Math::max));
     }
 

@@ -9,13 +9,19 @@
 // source: 5c-no-prefetch.java with one step taken out
 // passes: 5c --time-limit 5
 
+import java.util.ArrayList;
 import java.util.List;
+import node.Mutex;
 
 /** A poll waits one round trip for each message that is not in the cache. */
 final class SingleReadsNode extends NoPrefetchNode {
+    private final Mutex oneAtATime = new Mutex(this);
+
     @Override
-    List<Entry> readBatch(List<Position> log, List<Long> offsets) {
-        return offsets.stream().map(offset -> entry(log, offset)).toList();
+    Entry entry(List<Position> log, long offset) {
+        var entries = new ArrayList<Entry>();
+        oneAtATime.run(() -> entries.add(super.entry(log, offset)));
+        return entries.getFirst();
     }
 
     @Override

@@ -10,22 +10,22 @@ final class TrustAStaleCache extends Puzzle {
         super("5c", "Trust a stale cache", 2);
         goal("Hide an acknowledged message from the last poll.", List.of("unseen"));
         narrate(TrustAStaleCache::tell);
-        legend("In lin-kv, k1/0 is the slot at offset 0 of the log k1. `tryClaim` is a compare-and-set (cas) that fails"
-                + " if another send has taken the slot. `fetch` reads a slot, and is empty if the slot is free.");
+        legend("In lin-kv, k1/0 is the slot at offset 0 of the log k1. `tryClaim` is a compare-and-set (cas) that"
+                + " fails if another send has taken the slot. `fetch` reads a slot, and is empty if the slot is free. A"
+                + " node's hint is the offset of the slot that its next send tries first.");
 
-        situation("Both nodes try to claim the slot at offset 0. Reads and replies arrive at once. A consumer has one"
-                + " poll at n1, before the poll there that ends the run.");
-        prepare(
-                client("Consumer", "n1", Logs.SUBSCRIBE, Logs.POLL),
-                client("Producer", "n0", send(10)),
-                client("Producer", "n1", send(20)));
-        useStore();
+        raceForTheFirstSlot(this);
+        showWhileAbsent("n1", "cache[k1/0]", "not cached");
+        showWhileAbsent("n1", "cache[k1/1]", "not cached");
         firstAttempt("docs/puzzles/nodes/5c-caches-misses.java")
                 .code("List<Entry> page(", "Optional<JsonNode> readThrough(", "boolean tryClaim(")
                 .hint("What does n1 remember from the read that ends a poll? Only its own sends invalidate that.")
                 .explain("`cache.put` also remembers that a slot is free. That stays true only until the next send,"
                         + " and n0's send does not invalidate it.");
 
+        var forRepairs = new Setup(2);
+        raceForTheFirstSlot(forRepairs);
+        playRepairsIn(forRepairs);
         introduceRepairs("A node's hint is the offset of the slot that its next send tries first.");
         temptingRepair("End each poll at the hint", "docs/puzzles/nodes/5c-cached-end.java")
                 .level("Acknowledged, but unseen")
@@ -50,14 +50,21 @@ final class TrustAStaleCache extends Puzzle {
                         + " a node crashed between its claim and its update.");
     }
 
-    private void useStore() {
-        show("hints", "cache");
-        nodeIds().forEach(node -> showWhileAbsent(node, "hints[k1]", "0"));
-        hide("assign", "id", "from", "create_if_not_exists", "text");
-        hold("cas", "next_offset");
-        remark(turn -> turn.hasReplyWith("code=22"), "A conflict: the slot is taken, so the node tries the next.");
-        remark(turn -> turn.hasReplyWith("code=20"), "The poll stops at a free slot.");
-        endWithClient("n1", Logs.SUBSCRIBE, Logs.POLL);
+    private static void raceForTheFirstSlot(Setup setup) {
+        setup.situation("Both nodes try to claim the slot at offset 0. Reads and replies arrive at once. A consumer has"
+                + " one poll at n1, before the poll there that ends the run.");
+        setup.prepare(
+                setup.client("Consumer", "n1", Logs.SUBSCRIBE, Logs.POLL),
+                setup.client("Producer", "n0", send(10)),
+                setup.client("Producer", "n1", send(20)));
+        setup.show("hints", "cache");
+        setup.nodeIds().forEach(node -> setup.showWhileAbsent(node, "hints[k1]", "0"));
+        setup.hide("assign", "id", "from", "create_if_not_exists", "text");
+        setup.hold("cas", "next_offset");
+        setup.remark(
+                turn -> turn.hasReplyWith("code=22"), "A conflict: the slot is taken, so the node tries the next.");
+        setup.remark(turn -> turn.hasReplyWith("code=20"), "The poll stops at a free slot.");
+        setup.endWithClient("n1", Logs.SUBSCRIBE, Logs.POLL);
     }
 
     private static String tell(Outcome outcome) {

@@ -28,13 +28,7 @@ final class LogColumns {
     private static final String CONTENTION =
             "--key-count 1 --concurrency 16 --max-writes-per-key 200 --latency 5 --time-limit 3";
 
-    private static final List<String> LADDER = List.of(
-            "5b",
-            "variants/5c-cached",
-            "variants/5c-one-sequence",
-            "variants/5c-announced",
-            "variants/5c-rounds",
-            "5c");
+    private static final List<String> WRITERS = List.of("variants/5c-racing", "5c");
     private static final List<String> OWNERS = List.of("variants/5c-single-owner", "variants/5c-owners");
 
     private static final int LOGS = 100;
@@ -99,14 +93,16 @@ final class LogColumns {
 
     static Experiments withABacklogOrANodeDown() throws SourceProblem {
         List<String> slowerReaders = List.of("5c", "variants/5c-no-prefetch", "variants/5c-single-reads");
-        var crowd = new VariedRun("5c", "--node-count 9 --latency 50", 10);
-        var fiveNodes = new VariedRun("5c", "--node-count 5 --time-limit 5", SEEDS);
+        var crowd = new VariedRun("5c", "--node-count 9 --latency 5 --time-limit 5", SEEDS);
         var manyKeys = new VariedRun("5c", "--node-count 5 --time-limit 2", 10);
         var hotKey = new VariedRun("5c", "--node-count 5 --time-limit 2 --key-count 1 --max-writes-per-key 2000", 40);
         var contention = new VariedRun("5c", CONTENTION, SEEDS);
         var figures = new TreeMap<String, Experiments.Measured>();
-        figures.put("crowd-ok", crowd.measure(Figure.OK, "on nine nodes with 50 ms of latency", LADDER));
-        figures.put("five-servers", fiveNodes.serverMessages("on five nodes", List.of("5c")));
+        figures.put("crowd-servers", crowd.serverMessages("on nine nodes", WRITERS));
+        figures.put("crowd-ops", crowd.measure(Figure.OPS, "on nine nodes", WRITERS));
+        figures.put("handed", waits("a send that is handed over", List.of("5c"), LogColumns::handOverWait));
+        figures.put("takeover", waits("a send after the writer's crash", List.of("5c"), LogColumns::takeoverWait));
+        figures.put("cut-off", waits("a send after a partition", List.of("5c"), LogColumns::partitionWait));
         figures.put("spread", manyKeys.measure(Figure.BUSIEST, "with many keys", OWNERS));
         figures.put("hot", hotKey.measure(Figure.BUSIEST, "with one key", OWNERS));
         figures.put(
@@ -143,6 +139,33 @@ final class LogColumns {
     private static void fill(Cluster<Node> cluster) {
         IntStream.range(0, BACKLOG).forEach(msg -> cluster.client("n0").call(new Send(KEY, msg)));
         IntStream.range(0, LATER_MESSAGES).forEach(msg -> cluster.client("n0").call(new Send("log " + msg / 10, msg)));
+    }
+
+    private static Duration handOverWait(Cluster<Node> cluster) {
+        return waitOfASendAtN1(cluster, () -> {});
+    }
+
+    private static Duration takeoverWait(Cluster<Node> cluster) {
+        return waitOfASendAtN1(cluster, () -> cluster.crash("n0"));
+    }
+
+    private static Duration partitionWait(Cluster<Node> cluster) {
+        return waitOfASendAtN1(cluster, () -> cluster.network().isolate("n0"));
+    }
+
+    /** Makes n0 the writer, and causes the fault. Then n1 gets one send, while n0 gets one every millisecond. */
+    private static Duration waitOfASendAtN1(Cluster<Node> cluster, Runnable fault) {
+        cluster.client("n0").call(new Send(KEY, 0));
+        cluster.runFor(Duration.ofSeconds(1));
+        fault.run();
+        Duration start = cluster.elapsed();
+        var reply = cluster.client("n1").send(new Send(KEY, 1));
+        for (int msg = 2; !reply.isDone(); msg++) {
+            cluster.client("n0").send(new Send(KEY, msg));
+            cluster.runFor(Duration.ofMillis(1));
+        }
+        reply.await();
+        return cluster.elapsed().minus(start);
     }
 
     private static Duration restartWait(Cluster<Node> cluster) {

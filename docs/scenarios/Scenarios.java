@@ -28,6 +28,7 @@ public final class Scenarios {
             new GridAndStar(),
             new TwoWaits(),
             new StaleRead(),
+            new CrashedWriter(),
             new OvertakenMessage(),
             new StablePrefix(),
             new CrossingWrites(),

@@ -14,8 +14,9 @@
  *   <li>{@code :measure:} and {@code :measure-NAME:} give a table that the command writes itself. If the name begins
  *       with {@code real}, only {@code book --real} runs the command.
  *   <li>{@code :plot-KIND:} gives a plot and its table. The kinds for {@code score --sweep} are {@code load} and
- *       {@code growth}, or {@code growth-NAME} for a second plot. The kinds for {@code check} are {@code waits},
- *       {@code reads}, {@code offsets}, {@code losses} and {@code over-time}.
+ *       {@code growth}, or {@code growth-NAME} for a second plot. {@code load-at-RATE} compares the designs at that
+ *       rate. The kinds for {@code check} are {@code waits}, {@code reads}, {@code offsets}, {@code losses} and
+ *       {@code over-time}.
  *   <li>{@code :experiments:} gives further columns for the chapter's tables.
  * </ul>
  *

@@ -28,8 +28,7 @@ class LaddersTest {
     private static final int MAX_CHANGED_LINES = 20;
 
     /** The steps that replace a node's data structures, which no override can do, by the files of baseline and step. */
-    private static final Set<List<String>> RESTRUCTURINGS =
-            Set.of(List.of("5c-cached.java", "5c-one-sequence.java"), List.of("5c-announced.java", "5c-rounds.java"));
+    private static final Set<List<String>> RESTRUCTURINGS = Set.of(List.of("5c-cached.java", "5c-one-sequence.java"));
 
     static List<Course.Entry> chapters() {
         return Course.written(ROOT).stream()

@@ -34,6 +34,7 @@ class ScenarioTest {
             "3d",
             "3e",
             "4",
+            "5c",
             "5c-owners",
             "5c-watermark",
             "6b",

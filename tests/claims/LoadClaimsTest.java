@@ -8,15 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import node.Node;
 import node.Request;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import scenarios.RetryStorm;
 import sim.Cluster;
 import sim.Load;
 import sim.Simulator;
 import sim.load.LoadResult;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import scenarios.RetryStorm;
 import testing.FullRun;
 
 /** What the page on load says about overload and retries. */

@@ -8,17 +8,20 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Also caches that a slot is free. Its own sends invalidate that, but another node's do not. */
 final class MissCachingNode extends ReadThroughNode {
-    private final Map<String, Optional<JsonNode>> cache = new HashMap<>();
+    private static final JsonNode FREE = StringNode.valueOf("free");
+
+    private final Map<String, JsonNode> cache = new HashMap<>();
 
     @Override
     Optional<JsonNode> readThrough(String slot) {
         if (!cache.containsKey(slot)) {
-            cache.put(slot, fetch(slot));
+            cache.put(slot, fetch(slot).orElse(FREE));
         }
-        return cache.get(slot);
+        return Optional.of(cache.get(slot)).filter(cached -> cached != FREE);
     }
 
     @Override

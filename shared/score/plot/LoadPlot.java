@@ -60,7 +60,8 @@ public record LoadPlot(List<Sweeps.OfAnswer> sweeps, Optional<BigDecimal> rateOf
         List<Sweeps.Row> below = sweep.rows().stream()
                 .filter(row -> row.value().compareTo(rate) <= 0)
                 .toList();
-        boolean isPastLimit = LoadTables.firstNotSustained(sweep).filter(below::contains).isPresent();
+        boolean isPastLimit =
+                LoadTables.firstNotSustained(sweep).filter(below::contains).isPresent();
         if (measured.isEmpty() && !isPastLimit) {
             return "not measured";
         }
