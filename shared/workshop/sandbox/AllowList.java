@@ -73,9 +73,8 @@ final class AllowList {
                     ALL,
                     ALL),
             new Rule("java.nio.channels(.spi)?", "File\\w+.*|\\w*ByteChannel|\\w*InterruptibleChannel|Channels?", ALL),
-            // Each simulated node has loggers of its own: see SimulatedLoggers. The JVM's shared ones stay out of
-            // reach,
-            // behind LogManager, the field `global` and a subclass of Logger. The method logrb loads a class by name.
+            // Each simulated node has its own loggers: see SimulatedLoggers. LogManager, the field `global` and a
+            // subclass of Logger would reach the JVM's shared ones. The method logrb loads a class by name.
             new Rule("java.util.logging", "Logger", "(?!<init>|global|logrb).*"),
             // The JVM registers every new level, so Level.parse would hand one node's subclass to another.
             new Rule("java.util.logging", "Level", "(?!<init>).*"),
@@ -123,11 +122,13 @@ final class AllowList {
                     NONE),
             // ClassFileAudit refuses this on a class that inherits a library's private fields.
             new Rule("com.fasterxml.jackson.annotation", "JsonAutoDetect(.Visibility)?", NONE),
+            // A common way to name a logger after its class. A lookup's other methods are reflection.
+            new Rule("java.lang.invoke", "MethodHandles|MethodHandles.Lookup", "lookup|lookupClass"),
             // The compiler names these for lambdas, records, switches and string concatenation.
             new Rule(
                     "java.lang.invoke",
-                    "CallSite|ConstantBootstraps|LambdaMetafactory|MethodHandles?|MethodHandles.Lookup|MethodType"
-                            + "|StringConcatFactory|TypeDescriptor",
+                    "CallSite|ConstantBootstraps|LambdaMetafactory|MethodHandle|MethodType|StringConcatFactory"
+                            + "|TypeDescriptor",
                     NONE),
             new Rule("java.lang.(runtime|constant)", ALL, NONE),
             new Rule("java.lang", "Enum.EnumDesc", NONE));

@@ -132,6 +132,7 @@ class ClassFileAuditTest {
                     logger.addHandler(handler);
                     logger.setUseParentHandlers(false);
                     Logger.getAnonymousLogger().entering(getClass().getPackageName(), "configure");
+                    Logger.getLogger(java.lang.invoke.MethodHandles.lookup().lookupClass().getName());
                     JsonMapper.builder()
                             .enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
                             .enable(DateTimeFeature.WRITE_DATES_AS_TIMESTAMPS)
@@ -208,7 +209,7 @@ class ClassFileAuditTest {
                 void reach(java.io.InputStream in) throws Throwable {
                     Class.forName("Other");
                     getClass().getDeclaredField("other");
-                    java.lang.invoke.MethodHandles.lookup();
+                    java.lang.invoke.MethodHandles.lookup().findClass("Other");
                     java.lang.foreign.Linker.nativeLinker();
                     java.util.function.Consumer<String> load = System::loadLibrary;
                     Thread.currentThread().getContextClassLoader();
@@ -230,7 +231,7 @@ class ClassFileAuditTest {
                 List.of(
                         "Stage1.java:3 uses java.lang.Class.forName",
                         "Stage1.java:4 uses java.lang.Class.getDeclaredField",
-                        "Stage1.java:5 uses java.lang.invoke.MethodHandles.lookup",
+                        "Stage1.java:5 uses java.lang.invoke.MethodHandles$Lookup.findClass",
                         "Stage1.java:6 uses java.lang.foreign.Linker.nativeLinker",
                         "Stage1.java:7 uses java.lang.System.loadLibrary",
                         "Stage1.java:8 uses java.lang.Thread.getContextClassLoader",
