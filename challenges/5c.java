@@ -102,6 +102,7 @@ class LogNode extends Node {
     private final Kv<Claim> store = new Kv<>(this, Kv.LIN, Claim.class);
     private final SequencedMap<Long, Claim> cache = new LinkedHashMap<>();
     private final Map<Long, Mutex> readLocks = new HashMap<>();
+    private final Mutex catchUpLock = new Mutex(this);
     private final Condition changed = new Condition(this);
 
     // The result of applying exactly the slots below nextSlot.
@@ -118,6 +119,7 @@ class LogNode extends Node {
 
     // The node that this one takes for the writer, and how many slots its own next claim tries at once.
     String writer;
+    private long lastAnnouncedSlot = -1;
     private Duration timeout = Duration.ofMillis(MIN_TIMEOUT_MILLIS);
     private int width = 1;
     private int writingTasks;
@@ -128,8 +130,14 @@ class LogNode extends Node {
         on(CommitOffsets.class, this::commit);
         on(ListCommittedOffsets.class, this::list);
         on(HandOver.class, notice -> writeForPeer(notice.batch()));
-        on(Claimed.class, this::follow);
-        on(Refreshed.class, this::finish);
+        on(Claimed.class, notice -> {
+            follow(notice);
+            catchUp(notice.slot() + 1);
+        });
+        on(Refreshed.class, notice -> {
+            catchUp(notice.end());
+            finish(notice.id());
+        });
         whenInitialised(() -> writer = id());
     }
 
@@ -198,6 +206,11 @@ class LogNode extends Node {
         return !pending.containsKey(batch.id());
     }
 
+    private void finish(BatchId id) {
+        pending.remove(id);
+        changed.signalAll();
+    }
+
     private void submit(Batch batch) {
         while (!isDone(batch)) {
             if (writer.equals(id())) {
@@ -225,7 +238,7 @@ class LogNode extends Node {
         pending.remove(batch.id()); // If there is a new writer, the peer hands the batch over again.
     }
 
-    /** Returns when the batch is done, or there is a new writer. Batches that wait meanwhile share the next claim. */
+    /** Tasks take turns at the store. A turn serves all batches that wait, so most tasks find theirs done. */
     private void write(Batch batch) {
         changed.await(() -> writingTasks == 0, timeout); // The other task's request or reply may be lost.
         changed.await(() -> writingTasks < MAX_WRITING_TASKS);
@@ -262,25 +275,16 @@ class LogNode extends Node {
     private void refreshFor(List<Batch> batches) {
         refresh();
         for (var batch : batches) {
-            var notice = new Refreshed(batch.id(), nextSlot);
-            finish(notice);
+            finish(batch.id());
             if (!batch.id().node().equals(id())) {
-                send(batch.id().node(), notice);
+                send(batch.id().node(), new Refreshed(batch.id(), nextSlot));
             }
-        }
-    }
-
-    /** A node that has missed an announcement cannot finish. It times out, and reads that slot from the store. */
-    private void finish(Refreshed notice) {
-        if (nextSlot >= notice.end()) {
-            pending.remove(notice.id());
-            changed.signalAll();
         }
     }
 
     /** A node that keeps losing claims several slots at once, to overtake a writer that it cannot reach. */
     private void claimSlots(Claim claim) {
-        var wins = Parallel.map(this, range(nextSlot, nextSlot + width), slot -> tryClaim(slot, claim));
+        var wins = Parallel.map(this, range(nextSlot, nextSlot + width), slot -> retry(() -> tryClaim(slot, claim)));
         width = wins.contains(true) ? 1 : Math.min(2 * width, MAX_WIDTH);
         if (wins.contains(false)) {
             refresh();
@@ -290,7 +294,7 @@ class LogNode extends Node {
     /** Succeeds if the slot is free or already holds this claim, so it is safe to repeat. */
     private boolean tryClaim(long slot, Claim claim) {
         var start = now();
-        boolean isOurs = retry(() -> store.casOrCreate("slot " + slot, claim, claim));
+        boolean isOurs = store.casOrCreate("slot " + slot, claim, claim);
         if (isOurs) {
             long millis = Duration.between(start, now()).toMillis();
             var announcement = new Claimed(slot, claim, millis);
@@ -302,11 +306,21 @@ class LogNode extends Node {
 
     /** Only an announcement names the writer. A slot from the store may be that of a node beyond a partition. */
     private void follow(Claimed announcement) {
-        if (announcement.slot() + 1 >= nextSlot) {
+        if (announcement.slot() > lastAnnouncedSlot) {
+            lastAnnouncedSlot = announcement.slot();
             writer = announcement.claim().writer();
             timeout = Duration.ofMillis(MIN_TIMEOUT_MILLIS + Math.clamp(5 * announcement.millis(), 0, 2000));
         }
         learn(announcement.slot(), announcement.claim());
+    }
+
+    /** Reads the slots below {@code end} whose announcements this node has missed. */
+    private void catchUp(long end) {
+        catchUpLock.run(() -> {
+            if (nextSlot < end) {
+                refresh();
+            }
+        });
     }
 
     /** Applies all slots up to one that the store says is free. The more it finds, the more slots it reads at once. */
@@ -358,6 +372,7 @@ class LogNode extends Node {
             return; // An earlier slot has this batch too.
         }
         lastNumberOfSession.put(id.session(), id.number());
+        // Only a node that waits for this batch needs its offsets.
         var offsets = isDone(batch) ? new ArrayList<Long>() : pending.get(id).offsets();
         for (var send : batch.sends()) {
             var log = logs.computeIfAbsent(send.key(), _ -> new ArrayList<>());

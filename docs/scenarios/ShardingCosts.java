@@ -25,8 +25,9 @@ import tools.jackson.databind.node.IntNode;
 /** Measures the trade-offs of chapters 9a to 9c. The chapters describe the methods. */
 final class ShardingCosts {
     private static final int NODES = 9;
-    private static final int RATE = 50;
-    private static final Duration LOAD_LENGTH = ofSeconds(20);
+    private static final int PUT_RATE = 50;
+    private static final int TXN_RATE = 200;
+    private static final Duration LOAD_LENGTH = ofSeconds(10);
     private static final int REQUESTS = 300;
 
     private enum Move {
@@ -54,7 +55,10 @@ final class ShardingCosts {
 
     private static List<String> groupsRow(String design, Nodes nodes) {
         LoadResult load = inCluster(
-                nodes, NODES, 1, cluster -> underLoad(cluster, "n0", i -> new Shards.Put(Integer.toString(i), "x")));
+                nodes,
+                NODES,
+                1,
+                cluster -> underLoad(cluster, "n0", PUT_RATE, i -> new Shards.Put(Integer.toString(i), "x")));
         var row = new ArrayList<>(List.of(design, perRequest(load.serverMessages(), load.requests())));
         IntStream.rangeClosed(1, 6).forEach(down -> row.add(percentServed(nodes, down) + "%"));
         return row;
@@ -152,7 +156,7 @@ final class ShardingCosts {
                     .toArray();
             long messages = serverMessages(cluster) - before - idleMessages;
 
-            LoadResult contended = underLoad(cluster, server, txn);
+            LoadResult contended = underLoad(cluster, server, TXN_RATE, txn);
             return List.of(
                     design,
                     String.valueOf(waits[REQUESTS / 2]),
@@ -171,8 +175,8 @@ final class ShardingCosts {
     }
 
     private static LoadResult underLoad(
-            Cluster<Node> cluster, String server, IntFunction<? extends Request<?>> source) {
-        Load load = cluster.startLoad(List.of(server), RATE, source);
+            Cluster<Node> cluster, String server, int rate, IntFunction<? extends Request<?>> source) {
+        Load load = cluster.startLoad(List.of(server), rate, source);
         cluster.runFor(LOAD_LENGTH);
         return load.stop();
     }

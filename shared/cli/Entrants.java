@@ -77,7 +77,8 @@ record Entrants(NodeNames names) {
                     .findFirst()
                     .orElseThrow(() -> new UserError(target.file() + ": cannot tell which stage this file solves. Name"
                             + " the stage first, as in: score 3c "
-                            + Shell.quoted(target.file().toString())));
+                            + Shell.quoted(target.file().toString())
+                            + ". To put another protocol under load, see docs/testing.adoc."));
             entrants.add(entrant(nodes.get(i), stage));
         }
         return withDistinctNames(entrants);

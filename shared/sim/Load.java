@@ -45,7 +45,9 @@ public final class Load {
         this.cluster = cluster;
         this.source = source;
         this.client = cluster.addClient(new Node() {});
-        this.driver = cluster.evaluate(() -> new LoadDriver(cluster.engine(), nodes, SAMPLE_INTERVAL, this::start));
+        var random = cluster.engine().randomness().stream("arrivals of " + client.id());
+        this.driver =
+                cluster.evaluate(() -> new LoadDriver(cluster.engine(), nodes, random, SAMPLE_INTERVAL, this::start));
         setRate(perSecond);
     }
 

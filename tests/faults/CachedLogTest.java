@@ -100,14 +100,44 @@ final class CachedLogTest extends StoredLogContract {
             List<String> nodes = cluster.nodeIds().subList(fault.equals("crash") ? 1 : 0, 5);
             Parallel.forEach(client, nodes, node -> {
                 for (int message = 0; message < 10; message++) {
-                    Duration start = cluster.elapsed();
-                    client.append(node, message);
-                    Duration wait = cluster.elapsed().minus(start);
-                    assertTrue(wait.toMillis() <= maxMillis, node + " took " + wait);
+                    assertAppendTakesAtMost(maxMillis, node);
                 }
             });
             assertEquals(1 + 10 * nodes.size(), client.append("n1", 0));
         });
+    }
+
+    @Test
+    void aNodeReadsAMissedSlotWithoutWaitingForItsTimeout() {
+        play("5c", 2, Duration.ofMillis(5), () -> {
+            makeN0TheWriter();
+            var loss = cluster.network().drop(sent -> isAnnouncementTo("n1", sent));
+            client.append("n0", 8);
+            loss.cancel();
+            client.append("n0", 9);
+            cluster.runFor(Duration.ofMillis(50));
+
+            assertAppendTakesAtMost(50, "n1");
+        });
+    }
+
+    @Test
+    void aLostClaimDoesNotLengthenTheTimeout() {
+        play("5c", 2, Duration.ofMillis(5), () -> {
+            makeN0TheWriter();
+            dropTheNextClaim();
+            cluster.runFor(RETRIES);
+            cluster.crash("n0");
+
+            assertAppendTakesAtMost(400, "n1");
+        });
+    }
+
+    private void assertAppendTakesAtMost(int maxMillis, String node) {
+        Duration start = cluster.elapsed();
+        client.append(node, 1);
+        Duration wait = cluster.elapsed().minus(start);
+        assertTrue(wait.toMillis() <= maxMillis, node + " took " + wait);
     }
 
     private static boolean isAnnouncementTo(String node, SentMessage sent) {

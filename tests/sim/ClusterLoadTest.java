@@ -3,6 +3,7 @@ package sim;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
@@ -65,6 +66,20 @@ class ClusterLoadTest {
         assertEquals(result.ofType(Refused.class).requests(), result.failures());
         assertEquals(result.requests(), result.successes() + result.failures());
         assertEquals(40, result.serverMessages(), 2);
+        assertTrue(result.toString().contains("failed (the first: refused)"), result::toString);
+        assertThrows(IllegalArgumentException.class, () -> result.ofType("Quick"));
+    }
+
+    @Test
+    void twoLoadsThatStartTogetherSendAtDifferentTimes() {
+        Cluster<Server> cluster = simulator.cluster(1, Server::new);
+        Load quick = cluster.startLoad(100, _ -> new Quick());
+        Load slow = cluster.startLoad(100, _ -> new Slow());
+        cluster.runFor(ofSeconds(1));
+
+        assertNotEquals(
+                quick.stop().timedRequests().getFirst().dueNanos(),
+                slow.stop().timedRequests().getFirst().dueNanos());
     }
 
     @Test

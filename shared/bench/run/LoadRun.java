@@ -76,7 +76,9 @@ public final class LoadRun<A> {
         this.clients = new LoadClients<>(engine, options, generator, pool, this::ended);
         Duration sampleInterval =
                 firstLength.dividedBy(SAMPLES_UNTIL_FIRST_ASSESSMENT).plusNanos(1);
-        this.driver = new LoadDriver(engine, options.nodeIds(), sampleInterval, this::arrived);
+        var random = engine.randomness().stream(
+                "arrivals at " + options.nodeIds() + " from " + engine.loop().nanoTime());
+        this.driver = new LoadDriver(engine, options.nodeIds(), random, sampleInterval, this::arrived);
     }
 
     private static Duration earlier(Duration one, Duration other) {

@@ -45,17 +45,23 @@ public final class LoadDriver {
     /**
      * Starts a load at a rate of zero.
      *
+     * @param random decides the arrivals. Two loads need different streams, or they would send at the same moments.
      * @param sampleInterval how often it reads the {@link Counters}
      * @param starter starts an operation without awaiting it, and later reports its {@link #end}
      */
-    public LoadDriver(Engine engine, List<String> servers, Duration sampleInterval, Consumer<Arrival> starter) {
+    public LoadDriver(
+            Engine engine,
+            List<String> servers,
+            RandomGenerator random,
+            Duration sampleInterval,
+            Consumer<Arrival> starter) {
         this.engine = engine;
         this.loop = engine.loop();
         this.servers = List.copyOf(servers);
         this.sampleInterval = sampleInterval;
         this.starter = starter;
         this.startNanos = loop.nanoTime();
-        this.random = engine.randomness().stream("arrivals at " + servers + " from " + startNanos);
+        this.random = random;
         engine.network().stopImitatingMaelstrom();
         engine.clients().noticeCrashes();
         sampleRegularly();
@@ -128,6 +134,7 @@ public final class LoadDriver {
                     dueNanos - startNanos,
                     endNanos - startNanos,
                     status,
+                    isLast ? error.map(RpcError::getMessage).orElse("") : "",
                     disturbance(request.server(), dueNanos),
                     isLast));
         }
@@ -174,7 +181,7 @@ public final class LoadDriver {
         long nowNanos = elapsed().toNanos();
         for (Arrival arrival : open) {
             long dueNanos = arrival.dueNanos() - startNanos;
-            requests.add(new TimedRequest("", dueNanos, nowNanos, Status.OPEN, Disturbance.NONE, true));
+            requests.add(new TimedRequest("", dueNanos, nowNanos, Status.OPEN, "", Disturbance.NONE, true));
         }
         requests.sort(Comparator.comparingLong(TimedRequest::dueNanos));
         var counters = new ArrayList<>(samples);
@@ -183,6 +190,7 @@ public final class LoadDriver {
         }
         return new LoadResult(
                 requests,
+                requests.stream().map(TimedRequest::type).distinct().sorted().toList(),
                 counters,
                 engine.network().serviceTime(),
                 0,

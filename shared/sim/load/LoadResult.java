@@ -22,15 +22,22 @@ public final class LoadResult {
     private static final double P99 = 99;
 
     private final List<TimedRequest> requests;
+    private final List<String> typesOfLoad;
     private final List<Counters> samples;
     private final Duration serviceTime;
     private final long fromNanos;
     private final long toNanos;
 
-    /** The requests are in the order in which they were due. The samples cover the whole load. */
+    /** The requests are in the order in which they were due. The types and the samples cover the whole load. */
     LoadResult(
-            List<TimedRequest> requests, List<Counters> samples, Duration serviceTime, long fromNanos, long toNanos) {
+            List<TimedRequest> requests,
+            List<String> typesOfLoad,
+            List<Counters> samples,
+            Duration serviceTime,
+            long fromNanos,
+            long toNanos) {
         this.requests = requests;
+        this.typesOfLoad = typesOfLoad;
         this.samples = samples;
         this.serviceTime = serviceTime;
         this.fromNanos = fromNanos;
@@ -50,7 +57,7 @@ public final class LoadResult {
         List<TimedRequest> part = requests.subList(
                 countBefore(requests, TimedRequest::dueNanos, from.toNanos()),
                 countBefore(requests, TimedRequest::dueNanos, to.toNanos()));
-        return new LoadResult(part, samples, serviceTime, from.toNanos(), to.toNanos());
+        return new LoadResult(part, typesOfLoad, samples, serviceTime, from.toNanos(), to.toNanos());
     }
 
     /** Returns one second, as {@link #between} does. The first second of the load is number 0. */
@@ -65,16 +72,24 @@ public final class LoadResult {
                 .toList();
     }
 
-    /** Returns the requests of one type. The utilisation and the messages remain those of all types. */
+    /**
+     * Returns the requests of one type. The utilisation and the messages remain those of all types.
+     *
+     * @throws IllegalArgumentException if the whole load had no request of this type
+     */
     public LoadResult ofType(Class<? extends Record> type) {
         return ofType(Json.typeOf(type));
     }
 
     /** As {@link #ofType(Class)}, with the name that the type has in a message, such as {@code commit_offsets}. */
     public LoadResult ofType(String type) {
+        if (!typesOfLoad.contains(type)) {
+            throw new IllegalArgumentException(
+                    "the load sent no request of type \"" + type + "\". Choose one of " + typesOfLoad);
+        }
         List<TimedRequest> part =
                 requests.stream().filter(request -> request.type().equals(type)).toList();
-        return new LoadResult(part, samples, serviceTime, fromNanos, toNanos);
+        return new LoadResult(part, typesOfLoad, samples, serviceTime, fromNanos, toNanos);
     }
 
     /** Returns the names of the requests' types, in alphabetical order. */
@@ -123,7 +138,10 @@ public final class LoadResult {
         return Duration.ofNanos(waits[Math.min(waits.length - 1, (int) (waits.length * percent / 100))]);
     }
 
-    /** Returns the longest time from the moment a request was due until it, or any later one, had succeeded. */
+    /**
+     * Returns the longest time from the moment a request was due until it, or any later one, had succeeded. If none in
+     * this part succeeded, the outage counts until the part's end.
+     */
     public Duration longestOutage() {
         long longestNanos = 0;
         long nextSuccessNanos = Long.MAX_VALUE;
@@ -205,10 +223,15 @@ public final class LoadResult {
         if (requests.isEmpty()) {
             return counts;
         }
+        String firstError = requests.stream()
+                .filter(TimedRequest::hasFailed)
+                .findFirst()
+                .map(request -> " (the first: " + request.error() + ")")
+                .orElse("");
         return String.format(
                 Locale.ROOT,
                 "%s, median %.1f ms, p99 %.1f ms",
-                counts,
+                counts + firstError,
                 median().toNanos() / 1e6,
                 p99().toNanos() / 1e6);
     }

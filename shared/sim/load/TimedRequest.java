@@ -7,10 +7,17 @@ import node.RpcError;
  *
  * @param dueNanos when its client wanted to send it
  * @param endNanos when it ended, or the time of the measurement if it is still open
+ * @param error the text of its error, or empty if it has not failed
  * @param endsOperation false if its client went on with another request, as a consumer commits after a poll
  */
 public record TimedRequest(
-        String type, long dueNanos, long endNanos, Status status, Disturbance disturbance, boolean endsOperation) {
+        String type,
+        long dueNanos,
+        long endNanos,
+        Status status,
+        String error,
+        Disturbance disturbance,
+        boolean endsOperation) {
     /** How a request ended. */
     public enum Status {
         SERVED,
