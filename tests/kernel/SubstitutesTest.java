@@ -126,7 +126,7 @@ class SubstitutesTest {
                 find.apply("").addHandler(new StreamHandler() {
                     @Override
                     public void publish(LogRecord record) {
-                        log(id() + " received " + record.getMessage());
+                        log(id() + " received " + record.getMessage() + " as " + record.getSequenceNumber());
                     }
                 });
                 whenInitialised(() -> {
@@ -138,7 +138,7 @@ class SubstitutesTest {
 
         for (long seed = 1; seed <= 2; seed++) {
             assertEquals(
-                    List.of("n0 received n0", "n1 received n1"),
+                    List.of("n0 received n0 as 0", "n1 received n1 as 0"),
                     logged(nodes, seed).stream().sorted().toList());
         }
         assertEquals(List.of(), nodes.hazards());

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.logging.ConsoleHandler;
 import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import sim.runtime.NodeEnvironment;
 
@@ -21,6 +22,13 @@ public final class SimulatedLoggers {
     private static final class UnregisteredLogger extends Logger {
         UnregisteredLogger(String name) {
             super(name, null);
+        }
+
+        /** The number comes from a counter of the JVM, which would show a handler how much other nodes have logged. */
+        @Override
+        public void log(LogRecord record) {
+            record.setSequenceNumber(0);
+            super.log(record);
         }
     }
 

@@ -76,10 +76,10 @@ final class AllowList {
             // Each simulated node has its own loggers: see SimulatedLoggers. LogManager, the field `global` and a
             // subclass of Logger would reach the JVM's shared ones. The method logrb loads a class by name.
             new Rule("java.util.logging", "Logger", "(?!<init>|global|logrb).*"),
-            // The JVM registers every new level, so Level.parse would hand one node's subclass to another.
-            new Rule("java.util.logging", "Level", "(?!<init>).*"),
-            // All nodes share the counter behind the sequence numbers.
-            new Rule("java.util.logging", "LogRecord", "(?!getSequenceNumber).*"),
+            // The JVM registers every new level, also one that Level.parse creates, and another node could find it.
+            new Rule("java.util.logging", "Level", "(?!<init>|parse).*"),
+            // A new record takes its number from a counter that all nodes share. A node's loggers erase that number.
+            new Rule("java.util.logging", "LogRecord", "(?!<init>).*"),
             new Rule(
                     "java.util.logging",
                     "(Console|File|Memory|Stream)?Handler|(Simple)?Formatter|ErrorManager|Filter",

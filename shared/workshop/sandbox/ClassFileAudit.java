@@ -25,6 +25,7 @@ import java.lang.reflect.AccessFlag;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,9 @@ public final class ClassFileAudit {
 
     private final FileAccess files;
 
+    /** Naming these types would only repeat a refusal, without its line. */
+    private final Set<String> typesOfRefusedMembers = new HashSet<>();
+
     private ClassFileAudit(Map<String, byte[]> classes, FileAccess files) {
         this.files = files;
         for (byte[] classFile : classes.values()) {
@@ -75,9 +79,7 @@ public final class ClassFileAudit {
     static List<String> forbiddenUses(Map<String, byte[]> classes, FileAccess files) {
         var audit = new ClassFileAudit(classes, files);
         audit.own.values().forEach(audit::checkMembers);
-        if (audit.places.isEmpty()) { // Otherwise the types would only repeat the calls, without their lines.
-            audit.own.values().forEach(audit::checkTypes);
-        }
+        audit.own.values().forEach(audit::checkTypes);
         return audit.places.entrySet().stream()
                 .map(use -> use.getValue() + " " + use.getKey())
                 .toList();
@@ -213,7 +215,11 @@ public final class ClassFileAudit {
             places.putIfAbsent(use, place);
         } else if (!files.allows(declarer.get(), name, descriptor)) {
             places.putIfAbsent(use + SHARES_A_FILE, place);
+        } else {
+            return;
         }
+        typesOfRefusedMembers.add(owner.getName().replace('.', '/'));
+        typesIn(descriptor).forEach(typesOfRefusedMembers::add);
     }
 
     private static Optional<Class<?>> declarer(Class<?> type, String name) {
@@ -236,7 +242,7 @@ public final class ClassFileAudit {
                 case Utf8Entry text -> typesIn(text.stringValue());
                 default -> Stream.empty();
             };
-            named.forEach(name -> checkType(name, fileOf(type)));
+            named.filter(name -> !typesOfRefusedMembers.contains(name)).forEach(name -> checkType(name, fileOf(type)));
         }
     }
 

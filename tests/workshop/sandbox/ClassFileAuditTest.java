@@ -145,14 +145,27 @@ class ClassFileAuditTest {
     }
 
     @Test
+    void aRefusedCallDoesNotHideARefusedType() throws SourceProblem {
+        String node = """
+            class Stage1 {
+                java.net.URL address;
+                void configure() { System.setProperty("a", "b"); }
+            }
+            """;
+
+        assertEquals(
+                List.of("Stage1.java:3 uses java.lang.System.setProperty", "Stage1.java uses java.net.URL"), audit(node));
+    }
+
+    @Test
     void theLoggersThatAllNodesShareAreRefused() throws SourceProblem {
         String node = """
             import java.util.logging.*;
             class Stage1 {
-                void reach(LogRecord record) throws Exception {
+                void reach() throws Exception {
                     LogManager.getLogManager();
                     Logger.global.logrb(Level.INFO, "", "", "Bundle", "");
-                    record.getSequenceNumber();
+                    new LogRecord(Level.parse("0005001"), "");
                     new SocketHandler();
                 }
                 static class Own extends Logger { Own() { super("", null); } }
@@ -165,7 +178,8 @@ class ClassFileAuditTest {
                         "Stage1.java:4 uses java.util.logging.LogManager.getLogManager",
                         "Stage1.java:5 uses java.util.logging.Logger.global",
                         "Stage1.java:5 uses java.util.logging.Logger.logrb",
-                        "Stage1.java:6 uses java.util.logging.LogRecord.getSequenceNumber",
+                        "Stage1.java:6 uses java.util.logging.Level.parse",
+                        "Stage1.java:6 uses new java.util.logging.LogRecord",
                         "Stage1.java:7 uses new java.util.logging.SocketHandler",
                         "Stage1.java:10 uses new java.util.logging.Level",
                         "Stage1.java:9 uses new java.util.logging.Logger"),
