@@ -154,7 +154,8 @@ class ClassFileAuditTest {
             """;
 
         assertEquals(
-                List.of("Stage1.java:3 uses java.lang.System.setProperty", "Stage1.java uses java.net.URL"), audit(node));
+                List.of("Stage1.java:3 uses java.lang.System.setProperty", "Stage1.java uses java.net.URL"),
+                audit(node));
     }
 
     @Test
