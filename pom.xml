@@ -29,12 +29,12 @@
         <dependency>
             <groupId>tools.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
-            <version>3.3.0</version>
+            <version>3.3.1</version>
         </dependency>
         <dependency>
             <groupId>tools.jackson.dataformat</groupId>
             <artifactId>jackson-dataformat-toml</artifactId>
-            <version>3.3.0</version>
+            <version>3.3.1</version>
         </dependency>
         <dependency>
             <groupId>info.picocli</groupId>
@@ -49,12 +49,12 @@
         <dependency>
             <groupId>org.jline</groupId>
             <artifactId>jline-terminal</artifactId>
-            <version>4.7.0</version>
+            <version>4.7.1</version>
         </dependency>
         <dependency>
             <groupId>org.jline</groupId>
             <artifactId>jline-terminal-ffm</artifactId>
-            <version>4.7.0</version>
+            <version>4.7.1</version>
         </dependency>
 
         <!-- The broker's log. It comes first, or Maven would take ScaleCube's older slf4j-api. -->
@@ -152,7 +152,7 @@
         <dependency>
             <groupId>org.asciidoctor</groupId>
             <artifactId>asciidoctorj</artifactId>
-            <version>3.0.1</version>
+            <version>3.1.0</version>
         </dependency>
         <dependency>
             <groupId>org.webjars.npm</groupId>
@@ -221,7 +221,7 @@
         <dependency>
             <groupId>com.microsoft.playwright</groupId>
             <artifactId>playwright</artifactId>
-            <version>1.64.0</version>
+            <version>1.66.1</version>
             <scope>test</scope>
             <exclusions>
                 <!-- A large download that only running the browser tests needs. -->
@@ -258,10 +258,10 @@
         <plugins>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.2</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
-                        <id>require-jdk</id>
+                        <id>require-versions</id>
                         <goals>
                             <goal>enforce</goal>
                         </goals>
@@ -271,6 +271,9 @@
                                     <version>[25,)</version>
                                     <message>This project needs JDK 25 or newer, but Maven is running on Java ${java.version}. Set JAVA_HOME to a newer JDK; `./jbang jdk home 25+` prints the path of one.</message>
                                 </requireJavaVersion>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                </requireMavenVersion>
                             </rules>
                         </configuration>
                     </execution>
@@ -279,7 +282,7 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>build-helper-maven-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.9.1</version>
                 <executions>
                     <execution>
                         <id>add-sources</id>
@@ -310,7 +313,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.5.4</version>
+                <version>3.7.0</version>
                 <configuration>
                     <!-- PomTest checks that these match the //RUNTIME_OPTIONS lines of tests/Tests.java. -->
                     <argLine>

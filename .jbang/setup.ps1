@@ -8,7 +8,7 @@ $ProgressPreference = 'SilentlyContinue'    # the progress bar makes downloads m
 
 $needed = 25
 $oldestJBang = [version] '0.127.18'
-$copyPlugin = 'org.apache.maven.plugins:maven-dependency-plugin:3.9.0'
+$copyPlugin = 'org.apache.maven.plugins:maven-dependency-plugin:3.11.0'
 $releases = 'https://github.com/jbangdev/jbang/releases/download'
 if ($env:JBANG_RELEASES) { $releases = $env:JBANG_RELEASES }
 $jbangDir = if ($env:JBANG_DIR) { $env:JBANG_DIR } else { "$HOME\.jbang" }

@@ -7,7 +7,7 @@
 //DEPS io.projectreactor:reactor-core:3.9.1
 //DEPS io.javalin:javalin:7.3.0
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.1
-//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //DEPS info.picocli:picocli:4.7.7
 //DEPS org.slf4j:slf4j-simple:2.0.20
 //DEPS org.apache.kafka:kafka-clients:4.4.0

@@ -1,6 +1,6 @@
 //JAVA 25+
 // These two come first, so that their versions of jackson-annotations and slf4j-api win over Kafka's older ones:
-//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //DEPS org.slf4j:slf4j-simple:2.0.20
 //DEPS org.apache.kafka:kafka_2.13:4.4.0
 //SOURCES ../shared/tools/broker/*.java

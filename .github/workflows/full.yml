@@ -24,7 +24,15 @@ jobs:
         with:
           distribution: temurin
           java-version: "25"
-      # .ci/run can install these only as root. The runner has Maven, npm and Chrome.
+      - uses: actions/setup-node@v5
+        with:
+          node-version: "26"
+      - name: Install Maven 3.10
+        run: |
+          curl -fsS https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz |
+            tar -xz -C "$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >>"$GITHUB_PATH"
+      # .ci/run can install these only as root. The runner has Chrome.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends apparmor-profiles bubblewrap kcat prometheus
       # Ubuntu 24.04 lets bubblewrap create its namespaces only with this profile.
       - run: |

@@ -1,10 +1,10 @@
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
+//DEPS tools.jackson.core:jackson-databind:3.3.1
+//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.1
 //DEPS info.picocli:picocli:4.7.7
 //DEPS me.tongfei:progressbar:0.10.2
-//DEPS org.jline:jline-terminal:4.7.0
-//DEPS org.jline:jline-terminal-ffm:4.7.0
+//DEPS org.jline:jline-terminal:4.7.1
+//DEPS org.jline:jline-terminal-ffm:4.7.1
 //DEPS org.apache.commons:commons-statistics-distribution:1.3
 //DEPS org.webjars.npm:uplot:1.6.30
 //DEPS org.junit.jupiter:junit-jupiter-api:6.1.3

@@ -1,6 +1,6 @@
 //JAVA 25+
 // This comes first, or JBang would take the formatter's older jackson-annotations:
-//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.slf4j:slf4j-nop:2.0.20
@@ -14,7 +14,7 @@
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.1
 //DEPS org.slf4j:slf4j-simple:2.0.20
 //DEPS org.apache.commons:commons-compress:1.28.0
-//DEPS org.asciidoctor:asciidoctorj:3.0.1
+//DEPS org.asciidoctor:asciidoctorj:3.1.0
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.webjars.npm:lunr:2.3.9
 //DEPS org.commonmark:commonmark:0.33.0

@@ -1,6 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS org.asciidoctor:asciidoctorj:3.0.1
+//DEPS org.asciidoctor:asciidoctorj:3.1.0
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.webjars.npm:lunr:2.3.9
 //DEPS org.commonmark:commonmark:0.33.0

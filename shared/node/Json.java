@@ -1,4 +1,4 @@
-//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 
 package node;
 

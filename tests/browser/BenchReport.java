@@ -1,6 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS com.microsoft.playwright:playwright:1.64.0
+//DEPS com.microsoft.playwright:playwright:1.66.1
 //DEPS org.slf4j:slf4j-nop:2.0.20
 //DEPS info.picocli:picocli:4.7.7
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1

@@ -1,8 +1,8 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS tools.jackson.core:jackson-databind:3.3.0
+//DEPS tools.jackson.core:jackson-databind:3.3.1
 //DEPS com.deque.html.axe-core:playwright:4.11.3
-//DEPS com.microsoft.playwright:playwright:1.64.0
+//DEPS com.microsoft.playwright:playwright:1.66.1
 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.seleniumhq.selenium:selenium-remote-driver:4.55.0

@@ -1,6 +1,6 @@
 ///usr/bin/env jbang "$0" "$@" ; exit $?
 //JAVA 25+
-//DEPS com.microsoft.playwright:playwright:1.64.0
+//DEPS com.microsoft.playwright:playwright:1.66.1
 //DEPS org.slf4j:slf4j-nop:2.0.20
 //SOURCES Exhibition.java
 //SOURCES PlayPage.java PlayServer.java

@@ -28,7 +28,7 @@
         <dependency>
             <groupId>tools.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
-            <version>3.3.0</version>
+            <version>3.3.1</version>
         </dependency>
         <!-- For test/: JUnit, and the libraries that the simulator uses. -->
         <dependency>
@@ -58,10 +58,10 @@
         <plugins>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.2</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
-                        <id>require-jdk</id>
+                        <id>require-versions</id>
                         <goals>
                             <goal>enforce</goal>
                         </goals>
@@ -71,6 +71,9 @@
                                     <version>[25,)</version>
                                     <message>The exercises need JDK 25 or newer, but Maven is running on Java ${java.version}. Set JAVA_HOME to a newer JDK.</message>
                                 </requireJavaVersion>
+                                <requireMavenVersion>
+                                    <version>[3.10,)</version>
+                                </requireMavenVersion>
                             </rules>
                         </configuration>
                     </execution>
@@ -94,7 +97,7 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>build-helper-maven-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.9.1</version>
                 <executions>
                     <execution>
                         <id>add-kernel</id>
@@ -119,7 +122,7 @@
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.5.4</version>
+                <version>3.7.0</version>
             </plugin>
         </plugins>
     </build>

@@ -14,18 +14,18 @@
 //DEPS io.projectreactor:reactor-core:3.9.1
 //DEPS io.javalin:javalin:7.3.0
 //DEPS io.micrometer:micrometer-registry-prometheus:1.18.1
-//DEPS org.asciidoctor:asciidoctorj:3.0.1
+//DEPS org.asciidoctor:asciidoctorj:3.1.0
 //DEPS org.commonmark:commonmark:0.33.0
 //DEPS org.commonmark:commonmark-ext-gfm-tables:0.33.0
-//DEPS org.jline:jline-terminal:4.7.0
+//DEPS org.jline:jline-terminal:4.7.1
 //DEPS org.jsoup:jsoup:1.24.1
 //DEPS org.junit.jupiter:junit-jupiter-api:6.1.3
 //DEPS org.junit.platform:junit-platform-launcher:6.1.3
 //DEPS org.slf4j:slf4j-nop:2.0.20
 //DEPS org.apache.kafka:kafka-clients:4.4.0
 //DEPS org.webjars.npm:uplot:1.6.30
-//DEPS tools.jackson.core:jackson-databind:3.3.0
-//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.0
+//DEPS tools.jackson.core:jackson-databind:3.3.1
+//DEPS tools.jackson.dataformat:jackson-dataformat-toml:3.3.1
 // Lint ends before the optimising compiler pays off:
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:-UseG1GC -XX:-UseSerialGC -XX:-UseShenandoahGC -XX:-UseZGC -XX:+UseParallelGC
