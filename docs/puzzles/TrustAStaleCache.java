@@ -51,8 +51,8 @@ final class TrustAStaleCache extends Puzzle {
     }
 
     private static void raceForTheFirstSlot(Setup setup) {
-        setup.situation("Both nodes try to claim the slot at offset 0. Reads and replies arrive at once. A consumer has"
-                + " one poll at n1, before the poll there that ends the run.");
+        setup.situation("Both nodes try to claim the slot at offset 0. Reads and replies arrive at once. You may poll"
+                + " n1 once. When you end the run, a last poll reads n1.");
         setup.prepare(
                 setup.client("Consumer", "n1", Logs.SUBSCRIBE, Logs.POLL),
                 setup.client("Producer", "n0", send(10)),
