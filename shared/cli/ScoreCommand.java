@@ -175,20 +175,20 @@ final class ScoreCommand extends Verb {
         var finder = new Entrants(NodeNames.in(() -> workspace));
         List<Entrant> entrants = compared.isEmpty() ? finder.listed(words) : finder.compared(compared, words);
         files.open(Stamp.of(spec), entrants.stream().map(Entrant::file).toList());
-        if (entrants.size() == 1
-                && words.size() == 2
-                && Stage.find(words.getFirst()).isPresent()) {
-            out().printf(
-                            "Here %1$s only names your node's stage. To measure its solution too, write %1$s-solution"
-                                    + " in place of %1$s.%n%n",
-                            words.getFirst());
-        }
         var session = new ScoreSession(scoring(false), givenOptions(), builder, runs, files, out());
         if (swept.isEmpty()) {
             session.compare(entrants, givenSeeds == null);
         } else {
             session.sweep(
                     entrants, SweepArgument.parse(swept), workspace.map(found -> new Notebook(found, out(), err())));
+        }
+        if (entrants.size() == 1
+                && words.size() == 2
+                && Stage.find(words.getFirst()).isPresent()) {
+            out().printf(
+                            "%nHere %1$s only names your node's stage. To measure its solution too, write %1$s-solution"
+                                    + " in place of %1$s.%n",
+                            words.getFirst());
         }
     }
 

@@ -53,8 +53,11 @@ class LessonPlansTest {
 
         assertFalse(exhibits.isEmpty());
         for (MatchResult exhibit : exhibits) {
-            Pattern exercise = Pattern.compile("watch " + exhibit.group(1) + "\\b");
-            assertFalse(exercise.matcher(steps).find(exhibit.end()), exhibit.group() + " comes before an exercise");
+            // Later tasks on the same stage improve a node that passes, and may follow a drawing of their idea.
+            Matcher firstTask =
+                    Pattern.compile("watch " + exhibit.group(1) + "\\b").matcher(steps);
+            boolean comesLater = firstTask.find() && firstTask.start() > exhibit.end();
+            assertFalse(comesLater, exhibit.group() + " comes before an exercise");
         }
     }
 

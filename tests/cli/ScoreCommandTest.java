@@ -63,6 +63,13 @@ final class ScoreCommandTest {
     }
 
     @Test
+    void aStageBeforeAFileSaysHowToMeasureItsSolutionToo(@TempDir Path folder) throws IOException {
+        Path file = Check.echoNode(folder, "return new EchoOk(m.echo());");
+
+        Check.line("score --seeds 1 --fault-seeds 1 --quick 1", file).passesWith("write 1-solution in place of 1");
+    }
+
+    @Test
     void aSweepSaysWhichValuesPassAndLeavesTheFileAlone(@TempDir Path folder) throws IOException {
         Path file = Check.echoNode(folder, "return new EchoOk(m.echo().repeat(COPIES));");
         String code = Files.readString(file).replace("EchoNode() {", "static final int COPIES = 2; EchoNode() {");

@@ -134,7 +134,8 @@ class SetupTest {
         assertEquals(List.of(Path.of("pom.xml")), Setup.run(COURSE, temp).replaced());
         assertEquals(current, Files.readString(pom));
 
-        String changed = earlier.replace("<source>given", "<source>café");
+        String changed =
+                JacksonVersion.replace(earlier, JacksonVersion.in(current)).replace("<source>given", "<source>café");
         Files.writeString(pom, changed, ISO_8859_1);
         String advice = String.join("\n", Setup.run(COURSE, temp).pomAdditions());
         assertEquals(changed, Files.readString(pom, ISO_8859_1));

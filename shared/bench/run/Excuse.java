@@ -11,7 +11,8 @@ public enum Excuse {
     ALWAYS_REPLIES("Every echo needs a reply, and a paused or crashed node cannot send one.", Fault.PAUSE, Fault.CRASH),
     SINGLE_NODE("There is one node, and it keeps acknowledged writes only in memory.", Fault.CRASH),
     ASYNCHRONOUS_REPLICATION(
-            "A node acknowledges a write before replicating it, so a crash can lose the only copy.", Fault.CRASH),
+            "A node acknowledges a write before copying it to another node, so a crash can lose the only copy.",
+            Fault.CRASH),
     OPTIONAL_STORE(
             "The task does not check that the data is in a store, so a node may keep it only in memory.", Fault.CRASH),
     NO_DISK("A node keeps its vote and its log only in memory, until stage 8c.", Fault.CRASH);

@@ -126,7 +126,8 @@ final class KafkaGenerator implements Generator<KafkaAction> {
                             .max()
                             .orElse(-1);
                     observe(polled, key, last);
-                    if (ending) finishes[op.process() % concurrency].seen(key, last);
+                    var finish = finishes[op.process() % concurrency];
+                    if (finish != null) finish.seen(key, last);
                 });
             case Assign assign -> {}
             case Crash crash -> {}

@@ -25,7 +25,8 @@ final class Svg {
     private static final int FIRST_WIDE_SCRIPT = 0x1100;
 
     private static final String DOCUMENT = """
-        <svg xmlns="http://www.w3.org/2000/svg" class="plot" role="img" preserveAspectRatio="xMinYMin" viewBox="0 0 %d %.0f" width="%.0f" height="%.0f">
+        <svg xmlns="http://www.w3.org/2000/svg" class="plot" role="img" preserveAspectRatio="xMinYMin" \
+        viewBox="0 0 %d %.0f" width="%.0f" height="%.0f">
         <title>%s</title>
         <rect class="paper" width="100%%" height="100%%"/>
         %s</svg>
