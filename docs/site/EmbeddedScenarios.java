@@ -119,7 +119,7 @@ final class EmbeddedScenarios {
             files.put(SCRIPT_WITH_PUZZLES, withView(theme(SCRIPT) + player));
             files.putAll(new PuzzleFiles(recordings.path("puzzles")).scripts());
         }
-        files.put(STYLE, style.replaceAll("/\\*.*?\\*/", "").getBytes(UTF_8)); // without its comments
+        files.put(STYLE, style.replaceAll("(?sm)/\\*.*?\\*/|^ +", "").getBytes(UTF_8)); // without comments and indents
         return files;
     }
 
