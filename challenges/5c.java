@@ -43,12 +43,12 @@ class LogNode extends Node {
     /** A batch or a claim of this size takes no further writes. */
     private static final int FULL_BYTES = 500_000;
 
-    private static final int MIN_TIMEOUT_MILLIS = 50;
-    private static final int MAX_WIDTH = 32;
+    private static final int MIN_TIMEOUT_MILLIS = 50; // before a node takes over from a silent writer
+    private static final int MAX_WIDTH = 32; // slots that one claim tries at once
     private static final int MAX_WRITING_TASKS = 2;
-    private static final int PAGE_SIZE = 50;
+    private static final int PAGE_SIZE = 50; // messages per log in the reply to a poll
     private static final int READ_BATCH_SIZE = 5;
-    private static final int MAX_READ_AHEAD = 500;
+    private static final int MAX_READ_AHEAD = 500; // slots that a refresh reads at once
     private static final int MAX_CACHED_SLOTS = 10_000;
 
     record Send(String key, JsonNode msg) implements Request<SendOk> {}
@@ -75,7 +75,7 @@ class LogNode extends Node {
     /** The content of a slot. */
     record Claim(String writer, List<Batch> batches) {}
 
-    record Batch(BatchId id, List<Send> sends, Map<String, Long> commits) {
+    record Batch(List<Send> sends, Map<String, Long> commits, BatchId id) {
         boolean writes() {
             return !sends.isEmpty() || !commits.isEmpty();
         }
@@ -187,7 +187,7 @@ class LogNode extends Node {
     private Round joinRound(int bytes) {
         if (openRound == null || openBytes >= FULL_BYTES) {
             var id = spareIds.isEmpty() ? new BatchId(id(), random().nextLong(), 1) : spareIds.removeLast();
-            var batch = new Batch(id, new ArrayList<>(), new TreeMap<>());
+            var batch = new Batch(new ArrayList<>(), new TreeMap<>(), id);
             openRound = new Round(batch, new ArrayList<>());
             openBytes = 0;
             pending.put(id, openRound);
