@@ -27,7 +27,7 @@ final class LogChoiceClaimsTest extends LogExperiments {
         assertEquals(2, committed(cluster, "n1"));
     }
 
-    @Claim(page = PAGE, says = "A node of the cached log stops only if it cannot reach `lin-kv`")
+    @Claim(page = PAGE, says = "It stops only if it cannot reach `lin-kv`")
     void onlyTheNodeWithoutTheStoreStops() {
         var cluster = start(2, "5c");
         cluster.network().isolate("n0");
@@ -37,8 +37,8 @@ final class LogChoiceClaimsTest extends LogExperiments {
         assertEquals(List.of(7L), poll(cluster, "n1", 0));
     }
 
-    @Claim(page = PAGE, says = "if polls must be fresh, and many producers compete for one log")
-    void ownersServeMoreProducersOfOneLog() {
+    @Claim(page = PAGE, says = "if polls must be fresh, and a round trip to the store takes too long")
+    void ownersReplySoonerThanTheStore() {
         int slots = millisForConcurrentSends("5c");
         int owners = millisForConcurrentSends("5c-owners");
         assertTrue(slots > owners, slots + " ms against " + owners);

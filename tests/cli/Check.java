@@ -37,6 +37,8 @@ public record Check(int exit, String out, String err) {
         var err = new StringWriter();
         int exit = Tools.commandLine(arguments)
                 .setDefaultValueProvider(Check::defaultValue)
+                // Picocli's default strategy replaces these writers if another test replaces System.out meanwhile.
+                .setExecutionStrategy(new CommandLine.RunLast()::execute)
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(err))
                 .execute(arguments);

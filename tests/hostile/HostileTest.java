@@ -24,6 +24,12 @@ class HostileTest {
     private static final int SMALL_DOSE = 1400;
     static final int LINES = WHOLE_DOSE == null ? SMALL_DOSE : Integer.parseInt(WHOLE_DOSE);
 
+    /**
+     * Proper polls among the lines change which requests of 5c share a round, and how many sessions it keeps for reuse.
+     * A node that leaked one object per poll would hold about twice this many more.
+     */
+    private static final int OBJECTS_OF_A_FEW_ROUNDS = 35;
+
     static Stream<String> stagesInSimulation() {
         return WHOLE_DOSE == null
                 ? Matrix.named(List.of("1", "2", "3e", "4", "5c", "6c"), "4").stream()
@@ -51,7 +57,10 @@ class HostileTest {
         assertEquals(List.of(), siege.escaped());
         assertPasses(siege.outcome());
         assertTrue(siege.delivered() > LINES / 3, "most lines are no messages at all");
-        assertEquals(held(quiet), held(siege));
+        int allowance = file.endsWith("5c.java") ? OBJECTS_OF_A_FEW_ROUNDS : 0;
+        for (int node = 0; node < held(quiet).size(); node++) {
+            assertEquals(held(quiet).get(node), held(siege).get(node), allowance, "objects of n" + node);
+        }
     }
 
     private static List<Integer> held(Siege siege) {
