@@ -88,6 +88,10 @@ class OtherBrowsersTest {
         find(".puzzle-repair button").click();
         assertShows(".puzzle-title", "Repair:");
         window.navigate().back();
+        find(".puzzle-repairs:not([hidden])"); // awaits the page, which redraws after the driver has returned
+        assertShows(".puzzle-goal", "Which change repairs this?");
+        window.navigate().back();
+        find(".puzzle-repairs[hidden]");
         assertShows(".puzzle-verdict", "You win in 3 moves");
     }
 
