@@ -2,7 +2,7 @@
 
 releases=${JBANG_RELEASES:-https://github.com/jbangdev/jbang/releases/download}
 copy_plugin=org.apache.maven.plugins:maven-dependency-plugin:3.11.0
-# The plugin's libraries for its other goals. Without what they depend on, Maven downloads 84 POMs instead of 191.
+# The plugin's libraries for its other goals. Without what they depend on, Maven downloads fewer POMs.
 unused_by_copy='org.apache.maven.reporting:maven-reporting-impl:4.0.0
 org.apache.maven.shared:maven-artifact-transfer:0.13.1
 org.apache.maven.shared:maven-dependency-analyzer:1.16.0

@@ -38,7 +38,7 @@ final class LogChoiceClaimsTest extends LogExperiments {
     }
 
     @Claim(page = PAGE, says = "if polls must be fresh, and a round trip to the store takes too long")
-    void ownersReplySoonerThanTheStore() {
+    void ownersReplySoonerThanTheCachedLog() {
         int slots = millisForConcurrentSends("5c");
         int owners = millisForConcurrentSends("5c-owners");
         assertTrue(slots > owners, slots + " ms against " + owners);
