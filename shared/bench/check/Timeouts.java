@@ -32,6 +32,8 @@ record Timeouts(Outcome outcome, Duration longestStall) {
 
     /** Returns false if the anomaly rests on timeouts or errors that the run's delays cannot explain. */
     boolean mayBeDueToLoad(Anomaly anomaly) {
+        // The kernel replies to a stuck request just before its client gives up, so a short stall can make that reply
+        // late. The judge then stops listening to the node, and every later request to it times out.
         boolean cameLate =
                 outcome.anomalies().stream().anyMatch(found -> found.type().equals("late answer"));
         if (cameLate || !AnomalyTrait.LATE.appliesTo(anomaly.type())) {
@@ -39,6 +41,7 @@ record Timeouts(Outcome outcome, Duration longestStall) {
         }
         List<? extends Operation<?>> completed = outcome.history().operations().stream()
                 .filter(operation -> operation.completion() != null)
+                .filter(operation -> !operation.invocation().f().equals(OperationCounts.CLIENT_CRASH))
                 .toList();
         long slowestReplyNanos = completed.stream()
                 .filter(operation -> !hasTimedOut(operation))
@@ -62,7 +65,6 @@ record Timeouts(Outcome outcome, Duration longestStall) {
     private static boolean noErrorIsOfDelay(List<? extends Operation<?>> completed) {
         return completed.stream()
                 .filter(Timeouts::hasFailed)
-                .filter(operation -> !operation.invocation().f().equals(OperationCounts.CLIENT_CRASH))
                 .allMatch(operation -> ERRORS_WITHOUT_DELAY.stream().anyMatch(operation.completion()::isError));
     }
 
@@ -75,6 +77,9 @@ record Timeouts(Outcome outcome, Duration longestStall) {
         Optional<Symptom.NeverOk> neverOk = anomaly.symptom(Symptom.NeverOk.class);
         if (neverOk.isPresent()) {
             return neverOk.get().operation().equals(invocation.f());
+        }
+        if (anomaly.type().equals(OperationCounts.UNAVAILABLE)) {
+            return hasFailed(operation);
         }
         List<Integer> lines = anomaly.evidence().lines();
         return lines.contains(invocation.index())

@@ -23,6 +23,8 @@ public final class OperationCounts {
 
     public static final String NEVER_OK = "never ok";
 
+    public static final String UNAVAILABLE = "unavailable";
+
     static final String UNANSWERED = "unanswered";
 
     private final Map<String, Counts> byType = new TreeMap<>();
@@ -113,7 +115,7 @@ public final class OperationCounts {
         if (required != null && expected != 0 && (double) successes() / expected < required) {
             long missing = expected - successes();
             anomalies.add(
-                    Anomaly.fails("unavailable", missing, missing + " of " + expected + " operations did not succeed"));
+                    Anomaly.fails(UNAVAILABLE, missing, missing + " of " + expected + " operations did not succeed"));
         }
         return anomalies;
     }

@@ -194,6 +194,7 @@ class BusyMachineTest {
         Trial trial = Target.named("1").trials(List.of()).getFirst();
         List<Anomaly> timeouts = List.of(
                 new Symptom.NeverOk("echo", Optional.of(0)).fails("never ok", ""),
+                Anomaly.fails("unavailable", 1, ""),
                 new Anomaly(
                         "unresponsive",
                         1,
