@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import score.Samples;
 import testing.CommandResult;
 import testing.FullRun;
+import testing.RealTime;
 import tools.jackson.databind.json.JsonMapper;
 
 /** All tests share one judge, so each also shows that it works after whatever the previous node did. */
@@ -112,6 +113,7 @@ class WarmJudgeTest {
 
     @Test
     @FullRun
+    @Tag(RealTime.ALONE)
     void threadedNodePassesAsProcessesWithOneNote() throws InterruptedException {
         var submission = new Submission("1", List.of("--time-limit", "2"), "Stage1.java", EchoNodes.THREADED);
         BlockingQueue<JudgeEvent> events = submit(submission);
