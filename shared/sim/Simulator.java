@@ -61,7 +61,10 @@ public final class Simulator implements AutoCloseable {
         return random;
     }
 
-    /** Gives later clusters a constant latency between servers. Every message also takes 0.1 to 2 ms at random. */
+    /**
+     * Gives later clusters a constant latency between servers, rounded down to whole milliseconds as in Maelstrom. Every
+     * message also takes 0.1 to 2 ms at random.
+     */
     public Simulator latency(Duration constant) {
         return latency(new Latency(constant.toNanos() / 1e6, Latency.Distribution.CONSTANT));
     }
