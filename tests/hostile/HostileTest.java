@@ -24,10 +24,7 @@ class HostileTest {
     private static final int SMALL_DOSE = 1400;
     static final int LINES = WHOLE_DOSE == null ? SMALL_DOSE : Integer.parseInt(WHOLE_DOSE);
 
-    /**
-     * Proper polls among the lines change which requests of 5c share a round, and so how many slots it caches.
-     * A node that leaked one object per poll would hold about twice this many more.
-     */
+    /** Valid polls among the lines change which requests of 5c share a round, and so how many slots it caches. */
     private static final int OBJECTS_OF_A_FEW_ROUNDS = 35;
 
     static Stream<String> stagesInSimulation() {

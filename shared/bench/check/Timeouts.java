@@ -33,7 +33,7 @@ record Timeouts(Outcome outcome, Duration longestStall) {
     /** Returns false if the anomaly rests on timeouts or errors that the run's delays cannot explain. */
     boolean mayBeDueToLoad(Anomaly anomaly) {
         // The kernel replies to a stuck request just before its client gives up, so a short stall can make that reply
-        // late. The judge then stops listening to the node, and every later request to it times out.
+        // late. A run that mutes the node for it, as Maelstrom does, turns all its later replies into timeouts.
         boolean cameLate =
                 outcome.anomalies().stream().anyMatch(found -> found.type().equals("late answer"));
         if (cameLate || !AnomalyTrait.LATE.appliesTo(anomaly.type())) {
