@@ -83,7 +83,7 @@ final class Writer implements Appender {
         HandOverOk reply = node.rpc(writer, request, timeout);
         usualTimeout = timeoutAfter(Duration.between(start, node.now()));
         sequence.learn(request.nextSlot(), reply.missed());
-        if (sequence.nextSlot() < reply.end()) {
+        if (sequence.nextSlot() < reply.end()) { // Rule 2: apply the writes before acknowledging them.
             ownRounds.append(List.of()); // With no writes, this reads the remaining slots from the store.
         }
     }

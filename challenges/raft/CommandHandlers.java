@@ -77,7 +77,7 @@ final class CommandHandlers {
             return run(command);
         } catch (RpcError refusal) {
             throw refusal;
-        } catch (RuntimeException | StackOverflowError bug) {
+        } catch (RuntimeException | StackOverflowError bug) { // Endless recursion overflows on every replica.
             node.go(() -> {
                 throw bug; // In a task of its own, so that the kernel reports it and the later entries are applied.
             });

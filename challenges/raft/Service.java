@@ -17,6 +17,10 @@ import node.Request;
  * but its request, the state and {@link #now}. A service has no node, so it can neither send nor await.
  */
 public abstract class Service {
+    /** The name of the time in a snapshot on disk. It has spaces, so no record of a subclass has the same name. */
+    private static final String TIME_PART = "service time, format 1";
+
+    /** A change to this record needs a new format number in {@link #TIME_PART}. */
     private record SavedTime(Instant time) {}
 
     final CommandHandlers handlers = new CommandHandlers();
@@ -28,8 +32,7 @@ public abstract class Service {
     private Instant time = Instant.EPOCH;
 
     protected Service() {
-        stateParts.add(
-                "service time, format 1", SavedTime.class, () -> new SavedTime(time), saved -> time = saved.time());
+        stateParts.add(TIME_PART, SavedTime.class, () -> new SavedTime(time), saved -> time = saved.time());
     }
 
     /**

@@ -22,7 +22,10 @@ public class ServiceNode extends MembershipNode implements ServesClients {
     /** Taking a large snapshot stops the heartbeats for longer than the stages' timeout. This one is etcd's. */
     private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The name of every operation in the log, apart from the changes of members. Its argument is a {@link Call}. */
+    /**
+     * The name of every operation in the log, apart from the changes of members. Its argument is a {@link Call}. A change
+     * to that record needs a new format number, so that no node misreads an old log.
+     */
     private static final String OPERATION = "service call, format 1";
 
     /** @param timeMillis on the wall clock of the node that received the request. All replicas use this one reading. */
@@ -55,7 +58,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
         this.service = service;
         this.electionTimeout = electionTimeout;
         service.registrations.forEach(registration -> registration.accept(this));
-        stateParts.addAll(service.stateParts);
+        stateParts.addAll(service.stateParts); // Stage 8e declares this field, and keeps the members in it.
         whenInitialised(this::requireReadableLog);
     }
 
@@ -72,7 +75,14 @@ public class ServiceNode extends MembershipNode implements ServesClients {
     /** Runs each request of this type through the log. */
     final <M extends Record & Request<R>, R extends Record> void accept(Class<M> type) {
         Class<R> replyType = Json.replyOf(type);
-        on(type, (M request) -> Json.fromTree(replyTo(request), replyType));
+        try {
+            on(type, (M request) -> Json.fromTree(replyTo(request), replyType));
+        } catch (IllegalStateException taken) { // The service has checked that its own types differ.
+            throw new IllegalStateException(
+                    "the node has a message of its own called " + type.getSimpleName()
+                            + ". Give the service's request another name",
+                    taken);
+        }
     }
 
     private JsonNode replyTo(Record request) {
@@ -89,6 +99,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
     /** Awaits the end of an election. Every {@code AppendEntries} signals {@code applied}, so a new leader's does. */
     @Override
     String knownLeader() {
+        // A follower takes up to two timeouts to notice that its leader is gone, and the election may take a third.
         applied.await(() -> leader != null, electionTimeout.multipliedBy(3));
         return super.knownLeader();
     }
@@ -143,6 +154,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
     @Override
     List<KeyValueStore.Pair> saveState() {
         List<KeyValueStore.Pair> state = stateParts.save();
+        // Stage 8d compares whole snapshots too. This check fails first, with a name that gets advice for a service.
         invariants.agree("the replicas' state at index " + lastApplied, state);
         return state;
     }
@@ -163,6 +175,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
         return electionTimeout;
     }
 
+    /** How long stage 8e gives a new member for one round of catching up. */
     @Override
     Duration roundTimeout() {
         return electionTimeout;

@@ -1,5 +1,5 @@
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,7 +23,8 @@ final class StateParts {
             try {
                 JsonNode json = Json.MAPPER.valueToTree(state);
                 S readBack = Json.fromTree(json, type);
-                // A record with an array never equals its copy, so the JSON decides then.
+                // A set may come back in another order, which only equals accepts. An array never equals its copy, so
+                // only the JSON accepts that.
                 if (readBack.equals(state) || Json.MAPPER.valueToTree(readBack).equals(json)) {
                     return json;
                 }
@@ -64,23 +65,27 @@ final class StateParts {
     void restore(List<KeyValueStore.Pair> snapshot) {
         List<KeyValueStore.Pair> unknown = restoreFromEnd(snapshot);
         if (!unknown.isEmpty()) {
-            throw unreadable(unknown.getLast().key().asString(""), "no record of that name is kept in snapshots");
+            throw unreadable(nameOf(unknown.getLast()), "no record of that name is kept in snapshots");
         }
     }
 
-    /** A snapshot of stage 8e has the store's pairs, and then the parts. Restores these, and returns the store's pairs. */
+    /**
+     * A snapshot of stage 8e has the store's pairs, and then the parts. Restores these, and returns the store's pairs. A
+     * part that the snapshot lacks, because the code has added it since, keeps its state.
+     */
     List<KeyValueStore.Pair> restoreFromEnd(List<KeyValueStore.Pair> snapshot) {
         var rest = new ArrayList<>(snapshot);
-        var missing = new HashMap<>(byType); // A part occurs once, and the store may have a key of the same name.
-        while (!rest.isEmpty() && missing.containsKey(rest.getLast().key().asString(""))) {
-            missing.remove(rest.removeLast().key().asString());
+        // A part occurs once. A second pair of the same name is a key of the store.
+        var notYetSeen = new HashSet<>(byType.keySet());
+        while (!rest.isEmpty() && notYetSeen.contains(nameOf(rest.getLast()))) {
+            notYetSeen.remove(nameOf(rest.removeLast()));
         }
         snapshot.subList(rest.size(), snapshot.size()).forEach(this::restorePart);
         return rest;
     }
 
     private void restorePart(KeyValueStore.Pair saved) {
-        String name = saved.key().asString();
+        String name = nameOf(saved);
         try {
             byType.get(name).restoreFrom(saved.value());
         } catch (JacksonException e) {
@@ -90,12 +95,15 @@ final class StateParts {
         }
     }
 
+    /** A key of the store can be any JSON value. One that has no text gets the empty name, which no part has. */
+    private static String nameOf(KeyValueStore.Pair pair) {
+        return pair.key().asString("");
+    }
+
     private static FatalError unsavable(Class<?> type, String cause) {
-        return new FatalError(
-                "cannot keep " + type.getSimpleName() + " in a snapshot: " + cause + ". Use an Optional for null, and"
-                        + " only strings, numbers or enums"
-                        + " as the keys of a map. The log"
-                        + " still has all requests");
+        return new FatalError("cannot keep " + type.getSimpleName() + " in a snapshot: " + cause
+                + ". Use an Optional for null, and only strings, numbers or enums as the keys of a map."
+                + " The log still has all requests");
     }
 
     private static FatalError unreadable(String name, String cause) {

@@ -196,6 +196,15 @@ class ReplicatedStateTest {
     }
 
     @Test
+    void aServiceIsToldToRenameARequestThatRaftHasToo() throws SourceProblem {
+        start("service");
+        changeCode("\\bRead\\b", "Heartbeat");
+
+        String message = assertThrows(RuntimeException.class, code::get).getMessage();
+        assertTrue(message.contains("called Heartbeat. Give the service's request another name"), message);
+    }
+
+    @Test
     void aServiceWaitsForASecondBeforeItElectsALeader() throws SourceProblem {
         start("service");
 

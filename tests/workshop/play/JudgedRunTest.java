@@ -198,7 +198,7 @@ class JudgedRunTest {
         PageState judged = at(3_000, new Command.Judge());
 
         assertEquals("fail", judged.verdict());
-        assertContains(judged.diagnosis().lines().toString(), "had last read that key", "never asks again");
+        assertContains(judged.diagnosis().lines().toString(), "had last read that key", "Do not remember");
     }
 
     @Test

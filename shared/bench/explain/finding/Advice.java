@@ -16,7 +16,7 @@ public enum Advice {
     WRITE_BEFORE_READ("Before each read, write a unique value to seq-kv, which brings this node's view up to date."
             + " Writing an unchanged value does not help."),
     WRITE_UNIQUE_VALUE("Write a value that no node has written before, such as a random number."),
-    ASK_AGAIN("The store had no value for that key then. Usually the node remembers that, and never asks again."),
+    ASK_AGAIN("Do not remember that a key of the store was missing. Another node can write it at any moment."),
     USE_LIN_KV("lww-kv may return an old value. Keep this key in lin-kv, whose reads are always current."),
     FINISH_BEFORE_WAIT("Other tasks run during a wait. Finish the update before it, or allow for their changes."),
     USE_CAS("A value that was read can be out of date. Write with cas, and start over if that fails."),
