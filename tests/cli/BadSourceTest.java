@@ -114,6 +114,13 @@ final class BadSourceTest {
         checkMember("A() {\n" + statement + "\n}").hasNoNodeWith("1-mine.java:4: " + problem, detail);
     }
 
+    @Test
+    void namesTheOtherFileInWhichItsConstructorThrows() throws IOException {
+        Check.source(folder, "Helper.java", "final class Helper {\nHelper() { throw new Error(); }\n}\n");
+        check("//SOURCES Helper.java\nfinal class A extends node.Node { Helper helper = new Helper(); }\n")
+                .hasNoNodeWith("1-mine.java: Helper.java:2: the node's constructor throws");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"%s\nint next = START;", "static class Nested { %s }"})
     void throwsWhenItsClassIsLoaded(String member) throws IOException {

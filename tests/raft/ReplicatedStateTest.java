@@ -198,9 +198,9 @@ class ReplicatedStateTest {
     @Test
     void aServiceIsToldToRenameARequestThatRaftHasToo() throws SourceProblem {
         start("service");
-        changeCode("\\bRead\\b", "Heartbeat");
 
-        String message = assertThrows(RuntimeException.class, code::get).getMessage();
+        String message = assertThrows(SourceProblem.class, () -> changeCode("\\bRead\\b", "Heartbeat"))
+                .getMessage();
         assertTrue(message.contains("called Heartbeat. Give the service's request another name"), message);
     }
 

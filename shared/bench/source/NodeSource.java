@@ -328,18 +328,20 @@ public record NodeSource(Path file, String text, Optional<CompiledNode> compiled
         }
         if (printed.hasStdout())
             throw new SourceProblem(file
-                    + printed.stdoutBegunAt().map(NodeSource::line).orElse("")
+                    + printed.stdoutBegunAt().map(this::line).orElse("")
                     + ": the node prints to stdout while it is constructed, and Maelstrom reads every line"
                     + " there as a message. Print to System.err, or call log() in whenInitialised() or"
                     + " later.");
     }
 
-    private static String place(StackTraceElement[] trace) {
-        return Guard.place(trace).map(NodeSource::line).orElse("");
+    private String place(StackTraceElement[] trace) {
+        return Guard.place(trace).map(this::line).orElse("");
     }
 
-    private static String line(StackTraceElement frame) {
-        return ":" + frame.getLineNumber();
+    /** Returns what follows this file's name in a message. The frame may be in another of the node's files. */
+    private String line(StackTraceElement frame) {
+        String otherFile = fileName().equals(frame.getFileName()) ? "" : ": " + frame.getFileName();
+        return otherFile + ":" + frame.getLineNumber();
     }
 
     private void initialise(GuardedLoader loader, Set<String> classes) throws SourceProblem {
