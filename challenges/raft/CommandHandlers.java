@@ -65,7 +65,7 @@ final class CommandHandlers {
     /** Returns the handler's reply, or throws whatever the handler throws. */
     Record run(Record command) {
         String type = Json.typeOf(command.getClass());
-        if (!byType.containsKey(type)) {
+        if (!byType.containsKey(type)) { // A unit test's Service.call gets here without read.
             throw new RpcError(RpcError.NOT_SUPPORTED, "no handler for type \"" + type + "\"");
         }
         return byType.get(type).run(command);

@@ -15,6 +15,8 @@ import node.Request;
  *
  * <p>Every replica runs the same handlers for the same requests, in the same order. So a handler must depend on nothing
  * but its request, the state and {@link #now}. A service has no node, so it can neither send nor await.
+ *
+ * <p>Like the stages' files, this one names no package. The library's copy of them all is in the package {@code raft}.
  */
 public abstract class Service {
     /** The name of the time in a snapshot on disk. It has spaces, so no record of a subclass has the same name. */

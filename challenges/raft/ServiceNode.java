@@ -23,8 +23,8 @@ public class ServiceNode extends MembershipNode implements ServesClients {
     private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
     /**
-     * The name of every operation in the log, apart from the changes of members. Its argument is a {@link Call}. A change
-     * to that record needs a new format number, so that no node misreads an old log.
+     * The name of every operation in the log, apart from the changes of members. Its argument is a {@link Call}. A
+     * change to that record needs a new format number, so that no node misreads an old log.
      */
     private static final String OPERATION = "service call, format 1";
 
@@ -66,6 +66,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
     @Override
     void acceptKeyValueRequests() {}
 
+    /** A real network lets clients send only these types, so they cannot send Raft's own messages. */
     @Override
     public List<String> clientRequestTypes() {
         return Stream.concat(service.handlers.types().stream(), Stream.of("status", "add_member", "remove_member"))
@@ -96,7 +97,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
         return outcome.reply().orElseThrow();
     }
 
-    /** Awaits the end of an election. Every {@code AppendEntries} signals {@code applied}, so a new leader's does. */
+    /** Awaits the end of an election. The new leader's first {@code AppendEntries} signals {@code applied}. */
     @Override
     String knownLeader() {
         // A follower takes up to two timeouts to notice that its leader is gone, and the election may take a third.
@@ -119,7 +120,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
         service.advanceTo(Instant.ofEpochMilli(call.timeMillis()));
         JsonNode outcome = Json.toTree(outcomeOf(request));
         invariants.agree("the replicas' reply to " + call.type() + " at index " + lastApplied, outcome);
-        return new Result(Result.Outcome.OK, outcome);
+        return new Result(Result.Outcome.OK, outcome); // OK for a refusal too, which travels inside the value.
     }
 
     private Outcome outcomeOf(Record request) {
@@ -154,7 +155,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
     @Override
     List<KeyValueStore.Pair> saveState() {
         List<KeyValueStore.Pair> state = stateParts.save();
-        // Stage 8d compares whole snapshots too. This check fails first, with a name that gets advice for a service.
+        // Stage 8d compares whole snapshots too. The simulator knows this name, and prints the usual causes.
         invariants.agree("the replicas' state at index " + lastApplied, state);
         return state;
     }
@@ -175,7 +176,7 @@ public class ServiceNode extends MembershipNode implements ServesClients {
         return electionTimeout;
     }
 
-    /** How long stage 8e gives a new member for one round of catching up. */
+    /** A new member's round of catching up may include a large snapshot, so it gets longer than in stage 8e. */
     @Override
     Duration roundTimeout() {
         return electionTimeout;

@@ -21,10 +21,9 @@ final class StateParts {
         JsonNode saveAsJson() {
             S state = save.get();
             try {
-                JsonNode json = Json.MAPPER.valueToTree(state);
+                JsonNode json = Json.MAPPER.valueToTree(state); // Json.toTree would first write a large state as text.
                 S readBack = Json.fromTree(json, type);
-                // A set may come back in another order, which only equals accepts. An array never equals its copy, so
-                // only the JSON accepts that.
+                // Either test is enough: equals fails for an array, and comparing the JSON for a reordered set.
                 if (readBack.equals(state) || Json.MAPPER.valueToTree(readBack).equals(json)) {
                     return json;
                 }
@@ -39,25 +38,25 @@ final class StateParts {
         }
     }
 
-    /** By name, which is usually the type of the part's record. Sorted, so that all replicas save one order. */
-    private final Map<String, Part<?>> byType = new TreeMap<>();
+    /** A name is usually the type of the part's record. Sorted, so that all replicas save one order. */
+    private final Map<String, Part<?>> byName = new TreeMap<>();
 
     <S extends Record> void add(String name, Class<S> type, Supplier<S> save, Consumer<S> restore) {
-        byType.put(name, new Part<>(type, save, restore));
+        byName.put(name, new Part<>(type, save, restore));
     }
 
     void addAll(StateParts others) {
-        byType.putAll(others.byType);
+        byName.putAll(others.byName);
     }
 
     boolean has(String name) {
-        return byType.containsKey(name);
+        return byName.containsKey(name);
     }
 
     /** Returns a copy of the state, which later commands do not change. */
     List<KeyValueStore.Pair> save() {
         var pairs = new ArrayList<KeyValueStore.Pair>();
-        byType.forEach((name, part) -> pairs.add(new KeyValueStore.Pair(StringNode.valueOf(name), part.saveAsJson())));
+        byName.forEach((name, part) -> pairs.add(new KeyValueStore.Pair(StringNode.valueOf(name), part.saveAsJson())));
         return pairs;
     }
 
@@ -70,16 +69,17 @@ final class StateParts {
     }
 
     /**
-     * A snapshot of stage 8e has the store's pairs, and then the parts. Restores these, and returns the store's pairs. A
-     * part that the snapshot lacks, because the code has added it since, keeps its state.
+     * A snapshot of stage 8e has the store's pairs, and then the parts. Restores these, and returns the store's pairs.
+     * A part that the snapshot lacks, because the code has added it since, keeps its state.
      */
     List<KeyValueStore.Pair> restoreFromEnd(List<KeyValueStore.Pair> snapshot) {
         var rest = new ArrayList<>(snapshot);
         // A part occurs once. A second pair of the same name is a key of the store.
-        var notYetSeen = new HashSet<>(byType.keySet());
+        var notYetSeen = new HashSet<>(byName.keySet());
         while (!rest.isEmpty() && notYetSeen.contains(nameOf(rest.getLast()))) {
             notYetSeen.remove(nameOf(rest.removeLast()));
         }
+        // The loop ran backwards. None of our parts needs an order, but a user's may expect that of saving.
         snapshot.subList(rest.size(), snapshot.size()).forEach(this::restorePart);
         return rest;
     }
@@ -87,7 +87,7 @@ final class StateParts {
     private void restorePart(KeyValueStore.Pair saved) {
         String name = nameOf(saved);
         try {
-            byType.get(name).restoreFrom(saved.value());
+            byName.get(name).restoreFrom(saved.value());
         } catch (JacksonException e) {
             throw unreadable(name, e.getOriginalMessage());
         } catch (RuntimeException e) {
