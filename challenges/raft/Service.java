@@ -47,7 +47,8 @@ public abstract class Service {
     }
 
     /**
-     * Declares state. Every field that a handler changes must be in a snapshot, or a restart loses it.
+     * Declares state. Every field that a handler changes must be in a snapshot, or a restart loses it. Several
+     * records are restored in the order of their names.
      *
      * @param restore must discard the old state, because a running replica that has fallen behind calls it too
      */

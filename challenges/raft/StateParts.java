@@ -21,9 +21,9 @@ final class StateParts {
         JsonNode saveAsJson() {
             S state = save.get();
             try {
-                JsonNode json = Json.MAPPER.valueToTree(state); // Json.toTree would first write a large state as text.
+                JsonNode json = Json.MAPPER.valueToTree(state); // Faster than Json.toTree, which goes through text.
                 S readBack = Json.fromTree(json, type);
-                // Either test is enough: equals fails for an array, and comparing the JSON for a reordered set.
+                // Either test is enough: equals fails for an array, and the JSON differs for a reordered set.
                 if (readBack.equals(state) || Json.MAPPER.valueToTree(readBack).equals(json)) {
                     return json;
                 }
@@ -38,25 +38,28 @@ final class StateParts {
         }
     }
 
-    /** A name is usually the type of the part's record. Sorted, so that all replicas save one order. */
-    private final Map<String, Part<?>> byName = new TreeMap<>();
+    /**
+     * By name, which is usually the type of the part's record. Sorted, so that all replicas save one order. The step
+     * rules of stage 9 read this field, so it must keep its own name.
+     */
+    private final Map<String, Part<?>> byType = new TreeMap<>();
 
     <S extends Record> void add(String name, Class<S> type, Supplier<S> save, Consumer<S> restore) {
-        byName.put(name, new Part<>(type, save, restore));
+        byType.put(name, new Part<>(type, save, restore));
     }
 
     void addAll(StateParts others) {
-        byName.putAll(others.byName);
+        byType.putAll(others.byType);
     }
 
     boolean has(String name) {
-        return byName.containsKey(name);
+        return byType.containsKey(name);
     }
 
     /** Returns a copy of the state, which later commands do not change. */
     List<KeyValueStore.Pair> save() {
         var pairs = new ArrayList<KeyValueStore.Pair>();
-        byName.forEach((name, part) -> pairs.add(new KeyValueStore.Pair(StringNode.valueOf(name), part.saveAsJson())));
+        byType.forEach((name, part) -> pairs.add(new KeyValueStore.Pair(StringNode.valueOf(name), part.saveAsJson())));
         return pairs;
     }
 
@@ -75,11 +78,11 @@ final class StateParts {
     List<KeyValueStore.Pair> restoreFromEnd(List<KeyValueStore.Pair> snapshot) {
         var rest = new ArrayList<>(snapshot);
         // A part occurs once. A second pair of the same name is a key of the store.
-        var notYetSeen = new HashSet<>(byName.keySet());
+        var notYetSeen = new HashSet<>(byType.keySet());
         while (!rest.isEmpty() && notYetSeen.contains(nameOf(rest.getLast()))) {
             notYetSeen.remove(nameOf(rest.removeLast()));
         }
-        // The loop ran backwards. None of our parts needs an order, but a user's may expect that of saving.
+        // The loop ran backwards. Restore in the order of the names, which keepInSnapshots promises.
         snapshot.subList(rest.size(), snapshot.size()).forEach(this::restorePart);
         return rest;
     }
@@ -87,7 +90,7 @@ final class StateParts {
     private void restorePart(KeyValueStore.Pair saved) {
         String name = nameOf(saved);
         try {
-            byName.get(name).restoreFrom(saved.value());
+            byType.get(name).restoreFrom(saved.value());
         } catch (JacksonException e) {
             throw unreadable(name, e.getOriginalMessage());
         } catch (RuntimeException e) {
