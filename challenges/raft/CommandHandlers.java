@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * The handlers of a state machine whose commands are records, by the type of the command.
  *
- * <p>A handler that throws does so on every replica, so the replicas stay equal and only the client needs to know. A
+ * <p>A handler that throws an exception does so on every replica, so the replicas stay equal and only the client needs to know. A
  * command that this replica cannot read is different. Other replicas, or older code, may have applied it, and so this
  * replica stops instead of skipping it.
  */
@@ -77,9 +77,13 @@ final class CommandHandlers {
             return run(command);
         } catch (RpcError refusal) {
             throw refusal;
-        } catch (RuntimeException | StackOverflowError bug) { // Endless recursion overflows on every replica.
+        } catch (StackOverflowError | LinkageError e) {
+            // These depend on the JVM, so another replica may have completed the handler.
+            throw new FatalError("the handler of " + Json.typeOf(command.getClass()) + " threw " + e
+                    + ". Repair the code or its class path, and start the node again. The log still has all requests");
+        } catch (Exception | AssertionError bug) {
             node.go(() -> {
-                throw bug; // In a task of its own, so that the kernel reports it and the later entries are applied.
+                throw bug; // For the kernel to report. In a task of its own, so that the later entries are applied.
             });
             // The JVM may leave out an exception's message, so that could differ from one replica to the next.
             throw new RpcError(

@@ -19,17 +19,19 @@ final class StateParts {
     private record Part<S extends Record>(Class<S> type, Supplier<S> save, Consumer<S> restore) {
         /** A snapshot replaces the log, so one that cannot be read back would lose the state. */
         JsonNode saveAsJson() {
-            S state = save.get();
             try {
+                S state = save.get();
                 JsonNode json = Json.MAPPER.valueToTree(state); // Faster than Json.toTree, which goes through text.
                 S readBack = Json.fromTree(json, type);
-                // Either test is enough: equals fails for an array, and the JSON differs for a reordered set.
+                // Each test can raise a false alarm: the first for an array, and the second for a reordered set.
                 if (readBack.equals(state) || Json.MAPPER.valueToTree(readBack).equals(json)) {
                     return json;
                 }
                 throw unsavable(type, "it changes when it is read back");
             } catch (JacksonException e) {
                 throw unsavable(type, e.getOriginalMessage());
+            } catch (RuntimeException e) {
+                throw unsavable(type, "saving it threw " + e);
             }
         }
 
@@ -72,19 +74,24 @@ final class StateParts {
     }
 
     /**
-     * A snapshot of stage 8e has the store's pairs, and then the parts. Restores these, and returns the store's pairs.
+     * A snapshot of stage 8e has the store's pairs, and then the parts. Restores the parts, and returns the rest.
      * A part that the snapshot lacks, because the code has added it since, keeps its state.
      */
     List<KeyValueStore.Pair> restoreFromEnd(List<KeyValueStore.Pair> snapshot) {
-        var rest = new ArrayList<>(snapshot);
-        // A part occurs once. A second pair of the same name is a key of the store.
+        int firstPart = indexOfFirstPart(snapshot);
+        snapshot.subList(firstPart, snapshot.size()).forEach(this::restorePart);
+        return snapshot.subList(0, firstPart);
+    }
+
+    /** Searches from the end. A part occurs once, so an earlier pair of the same name is a key of the store. */
+    private int indexOfFirstPart(List<KeyValueStore.Pair> snapshot) {
         var notYetSeen = new HashSet<>(byType.keySet());
-        while (!rest.isEmpty() && notYetSeen.contains(nameOf(rest.getLast()))) {
-            notYetSeen.remove(nameOf(rest.removeLast()));
+        int index = snapshot.size();
+        while (index > 0 && notYetSeen.contains(nameOf(snapshot.get(index - 1)))) {
+            index--;
+            notYetSeen.remove(nameOf(snapshot.get(index)));
         }
-        // The loop ran backwards. Restore in the order of the names, which keepInSnapshots promises.
-        snapshot.subList(rest.size(), snapshot.size()).forEach(this::restorePart);
-        return rest;
+        return index;
     }
 
     private void restorePart(KeyValueStore.Pair saved) {

@@ -117,6 +117,11 @@ class ServiceProcessesTest {
         assertEquals(RpcError.CRASH, error.code());
         assertTrue(error.getMessage().contains("ArithmeticException"), error.getMessage());
         assertEquals(sum + 1, plus(2, 1));
+
+        RpcError failedAssertion = assertThrows(RpcError.class, () -> plus(1, -2));
+
+        assertEquals(sum + 2, plus(2, 0), "the change before the failed assertion happens once");
+        assertEquals(RpcError.CRASH, failedAssertion.code());
     }
 
     /** The other two must serve while a node is down, so each of them is a member. */

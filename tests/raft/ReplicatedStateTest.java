@@ -159,6 +159,7 @@ class ReplicatedStateTest {
         String note                    | null
         java.util.Map<Plus, Long> more | java.util.Map.of(new Plus(1), 1L)
         java.util.Map<Name, Long> more | java.util.Map.of(new Name("a"), 1L)
+        java.util.List<Long> more      | java.util.List.copyOf(java.util.Arrays.asList(1L, null))
         """)
     void aSnapshotThatCannotBeReadBackDoesNotReplaceTheLog(String field, String value) throws SourceProblem {
         source = NodeSource.read(Path.of("tests/raft/nodes/total-service.java"));
@@ -172,6 +173,39 @@ class ReplicatedStateTest {
 
         assertTrue(failure.summary().contains("cannot keep Saved in a snapshot"), failure.summary());
         assertFalse(new String(cluster.files("n0").get("raft.wal"), UTF_8).contains("last_included_index"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"service", "group"})
+    void aReplicaStopsWhenAHandlerOverflowsTheStack(String kind) throws SourceProblem {
+        source = NodeSource.read(Path.of("tests/raft/nodes/total-" + kind + ".java"));
+        changeCode("return new PlusOk\\(sum\\);", "return plus(request);");
+        cluster = simulator.cluster(3, () -> code.get());
+
+        var failure = assertThrows(SimulationFailure.class, () -> plus(leader(), 1));
+
+        assertTrue(failure.summary().contains("FatalError: the handler of plus threw"), failure.summary());
+    }
+
+    @Test
+    void aServiceRestoresItsRecordsInTheOrderOfTheirNames() throws SourceProblem {
+        source = NodeSource.read(Path.of("tests/raft/nodes/total-service.java"));
+        changeCode("Total\\(\\) \\{", """
+            record Verified(long expected) {}
+            Total() {
+                keepInSnapshots(Verified.class, () -> new Verified(sum), verified -> {
+                    if (sum != verified.expected()) {
+                        throw new IllegalStateException("Saved has not been restored");
+                    }
+                });
+            """);
+        cluster = simulator.cluster(1, () -> code.get());
+        plus("n0", 7);
+        IntStream.range(0, 60).forEach(_ -> plus("n0", 0));
+
+        cluster.restart("n0");
+
+        assertEquals(7, plus("n0", 0));
     }
 
     @Test

@@ -26,6 +26,10 @@ final class Total extends Service {
         if (request.delta() == -1) {
             throw new RpcError(1001, "too small");
         }
+        if (request.delta() == -2) {
+            sum++;
+            throw new AssertionError("a bug after a change");
+        }
         sum = Math.addExact(sum, request.delta());
         return new PlusOk(sum);
     }
