@@ -56,7 +56,7 @@ final class RaftLog {
     // tag::matches[]
     /** Whether this log has the leader's entry at {@code index}. Discarded entries were committed, so they match. */
     boolean matches(long index, long term) {
-        return index < lastIncludedIndex || index <= lastIndex() && termAt(index) == term;
+        return index < lastIncludedIndex || (index <= lastIndex() && termAt(index) == term);
     }
 
     /**

@@ -63,6 +63,7 @@ public final class Costs {
             case "8b example" -> WorkedExamples.write();
             case "8b leader" -> LeaderLoad.table();
             case "8d" -> RaftCosts.snapshots();
+            case "8d large" -> RaftCosts.snapshotsOfALargeStore();
             case "8e" -> RaftCosts.membershipChanges();
             case "9a" -> ShardingCosts.groups();
             case "9b" -> ShardingCosts.moves();

@@ -9,9 +9,12 @@ import bench.source.SourceProblem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import node.Node;
+import node.Request;
 import sim.Cluster;
+import sim.ClusterClient;
 import sim.PendingReply;
 import sim.fault.NodeSelector;
 
@@ -20,6 +23,9 @@ final class RaftCosts {
     private static final int NODES = 3;
     private static final int WRITES = 1000;
     private static final int KEYS = 100;
+    private static final int LARGE_STORE_BYTES = 100_000;
+    private static final List<String> DISK_USE_HEADER =
+            List.of("a snapshot", "largest file (kB)", "bytes written per write");
 
     private static final Duration CUT_LENGTH = ofSeconds(30);
     private static final int WRITES_PER_CUT = 200;
@@ -27,6 +33,9 @@ final class RaftCosts {
     private static final int WRITES_PER_CHANGE = 30;
     private static final Duration DOWNTIME = ofSeconds(2);
     private static final String NEW_NODE = "n0b";
+
+    /** A write whose value can be long, unlike that of {@link Raft.Write}. */
+    private record Write(int key, String value) implements Request<Raft.WriteOk> {}
 
     /** @param server a follower that stays a member, and receives all requests */
     private record Members(Cluster<Node> cluster, String leader, String server, String follower) {
@@ -79,29 +88,48 @@ final class RaftCosts {
     }
 
     static List<List<String>> snapshots() throws SourceProblem {
-        var rows =
-                new ArrayList<>(List.of(List.of("a snapshot every", "largest file (kB)", "bytes written per write")));
+        var rows = new ArrayList<>(List.of(DISK_USE_HEADER));
         for (int interval : List.of(2, 10, 50, 250)) {
-            Nodes nodes = edited(
-                    "8d", "isIntervalOver && appliedBytes >= snapshotBytes", "lastApplied % " + interval + " == 0");
-            rows.add(Costs.inCluster(nodes, NODES, 1, cluster -> diskUse(interval + " entries", cluster)));
+            rows.add(diskUse("every " + interval + " entries", withFixedInterval(interval), _ -> {}));
         }
-        rows.add(Costs.inCluster(Costs.load("8c"), NODES, 1, cluster -> diskUse("never", cluster)));
-        rows.add(Costs.inCluster(Costs.load("8d"), NODES, 1, cluster -> diskUse("by size (our solution)", cluster)));
+        rows.add(diskUse("never", Costs.load("8c"), _ -> {}));
         return rows;
+    }
+
+    static List<List<String>> snapshotsOfALargeStore() throws SourceProblem {
+        Consumer<ClusterClient> fill = client -> client.call(new Write(KEYS, "x".repeat(LARGE_STORE_BYTES)));
+        return List.of(
+                DISK_USE_HEADER,
+                diskUse("every 50 entries", withFixedInterval(50), fill),
+                diskUse("by size (our solution)", Costs.load("8d"), fill));
+    }
+
+    private static Nodes withFixedInterval(int interval) throws SourceProblem {
+        return edited(
+                "8d",
+                "isIntervalOver && sizes.ofEntriesUpTo(lastApplied) >= sizes.ofSnapshot(snapshot)",
+                "lastApplied % " + interval + " == 0");
+    }
+
+    /** @param prepare runs before the measurement, with a client of the leader */
+    private static List<String> diskUse(String label, Nodes nodes, Consumer<ClusterClient> prepare) {
+        return Costs.inCluster(nodes, NODES, 1, cluster -> {
+            prepare.accept(cluster.client(Members.of(cluster).leader()));
+            return diskUse(label, cluster);
+        });
     }
 
     /** Looks at the leader's file after each step. A file that does not begin with its old contents was rewritten. */
     private static List<String> diskUse(String label, Cluster<Node> cluster) {
         String leader = Members.of(cluster).leader();
-        String before = "";
+        String before = fileOf(leader, cluster);
         long largest = 0;
         long written = 0;
         for (int i = 0; i < WRITES; i++) {
             PendingReply<?> reply = cluster.client(leader).send(new Raft.Write(i % KEYS, i));
             while (!reply.isDone()) {
                 cluster.step();
-                String now = new String(cluster.files(leader).get("raft.wal"), ISO_8859_1);
+                String now = fileOf(leader, cluster);
                 written += now.startsWith(before) ? now.length() - before.length() : now.length();
                 largest = Math.max(largest, now.length());
                 before = now;
@@ -109,6 +137,10 @@ final class RaftCosts {
             reply.await();
         }
         return List.of(label, String.valueOf(Math.round(largest / 1000.0)), String.valueOf(written / WRITES));
+    }
+
+    private static String fileOf(String node, Cluster<Node> cluster) {
+        return new String(cluster.files(node).get("raft.wal"), ISO_8859_1);
     }
 
     static List<List<String>> membershipChanges() throws SourceProblem {

@@ -27,7 +27,14 @@ class CompatibilityTest {
 
     /** {@code GroupNode} extends these solutions, so what it inherits from them is public too. */
     private static final List<Path> RAFT_SOLUTIONS = Stream.of(
-                    "8a", "8b", "8c", "8d", "raft/CommandHandlers", "raft/StateParts")
+                    "8a",
+                    "8b",
+                    "8c",
+                    "8d",
+                    "raft/CommandHandlers",
+                    "raft/LogSizes",
+                    "raft/SnapshotTransfers",
+                    "raft/StateParts")
             .map(stage -> Path.of("challenges", stage + ".java"))
             .toList();
 
