@@ -79,8 +79,10 @@ final class CommandHandlers {
             throw refusal;
         } catch (StackOverflowError | LinkageError e) {
             // These depend on the JVM, so another replica may have completed the handler.
-            throw new FatalError("the handler of " + Json.typeOf(command.getClass()) + " threw " + e
-                    + ". Repair the code or its class path, and start the node again. The log still has all requests");
+            throw new FatalError(
+                    "the handler of " + Json.typeOf(command.getClass()) + " threw " + e
+                            + ". Repair the code or its class path, and restart. The log still has all requests",
+                    e);
         } catch (Exception | AssertionError bug) {
             node.go(() -> {
                 throw bug; // For the kernel to report. In a task of its own, so that the later entries are applied.

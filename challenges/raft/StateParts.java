@@ -30,8 +30,11 @@ final class StateParts {
                 throw unsavable(type, "it changes when it is read back");
             } catch (JacksonException e) {
                 throw unsavable(type, e.getOriginalMessage());
-            } catch (RuntimeException e) {
-                throw unsavable(type, "saving it threw " + e);
+            } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError e) {
+                throw new FatalError(
+                        "cannot keep " + type.getSimpleName() + " in a snapshot: saving it threw " + e
+                                + ". Repair the code, and restart",
+                        e);
             }
         }
 
@@ -100,7 +103,7 @@ final class StateParts {
             byType.get(name).restoreFrom(saved.value());
         } catch (JacksonException e) {
             throw unreadable(name, e.getOriginalMessage());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError e) {
             throw unreadable(name, "restoring it threw " + e);
         }
     }

@@ -34,6 +34,9 @@ final class Background {
 
     static void crash(Throwable problem) {
         try {
+            if (problem instanceof FatalError && problem.getCause() != null) {
+                problem.getCause().printStackTrace(); // The log shows the line of the user's code.
+            }
             if (problem instanceof FatalError || problem instanceof UncheckedIOException) {
                 announce(problem.getMessage());
             } else {

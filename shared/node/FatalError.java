@@ -11,4 +11,10 @@ public final class FatalError extends Error {
     public FatalError(String message) {
         super(message);
     }
+
+    /** Takes over the stack trace of the cause, so that a simulated run names the line that has failed. */
+    public FatalError(String message, Throwable cause) {
+        super(message, cause);
+        setStackTrace(cause.getStackTrace());
+    }
 }

@@ -124,6 +124,22 @@ class ServiceProcessesTest {
         assertEquals(RpcError.CRASH, failedAssertion.code());
     }
 
+    @Test
+    void aStackOverflowStopsTheLeaderAndLogsItsLine() throws IOException, InterruptedException {
+        for (String id : NODES) {
+            start(id);
+        }
+        postUntilServed(0, "{\"type\":\"read\"}");
+        String leader =
+                postUntilServed(0, "{\"type\":\"status\"}").get("leader").asString();
+
+        assertThrows(RpcError.class, () -> plus(NODES.indexOf(leader), -3));
+
+        assertEquals(1, processes.get(leader).waitFor());
+        String log = Files.readString(folder.resolve(leader + ".log"));
+        assertTrue(log.contains("the handler of plus threw") && log.contains("at Total.plus("), log);
+    }
+
     /** The other two must serve while a node is down, so each of them is a member. */
     private void killInTurn(List<String> ids, RecordingClients<Long> clients) throws IOException, InterruptedException {
         for (String id : ids) {

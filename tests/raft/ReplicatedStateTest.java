@@ -185,6 +185,7 @@ class ReplicatedStateTest {
         var failure = assertThrows(SimulationFailure.class, () -> plus(leader(), 1));
 
         assertTrue(failure.summary().contains("FatalError: the handler of plus threw"), failure.summary());
+        assertTrue(failure.summary().contains("total-" + kind + ".java:"), failure.summary());
     }
 
     @Test

@@ -30,6 +30,9 @@ final class Total extends Service {
             sum++;
             throw new AssertionError("a bug after a change");
         }
+        if (request.delta() == -3) {
+            return plus(request);
+        }
         sum = Math.addExact(sum, request.delta());
         return new PlusOk(sum);
     }
