@@ -91,6 +91,7 @@ public final class Guard {
 
     /** What it may have filled meanwhile; then most of the time goes into looking for some that is free. */
     private static String memory() {
+        System.gc(); // Otherwise the garbage of earlier runs would count as used.
         var jvm = Runtime.getRuntime();
         long used = jvm.totalMemory() - jvm.freeMemory();
         return used < jvm.maxMemory() / 4 * 3
