@@ -14,9 +14,9 @@ import tools.jackson.databind.JsonNode;
 /**
  * The handlers of a state machine whose commands are records, by the type of the command.
  *
- * <p>A handler that throws an exception does so on every replica, so the replicas stay equal and only the client needs to know. A
- * command that this replica cannot read is different. Other replicas, or older code, may have applied it, and so this
- * replica stops instead of skipping it.
+ * <p>A handler that throws an exception does so on every replica, so the replicas stay equal and only the client needs
+ * to know. A command that this replica cannot read is different. Other replicas, or older code, may have applied it,
+ * and so this replica stops instead of skipping it.
  */
 final class CommandHandlers {
     private record Handler<C extends Record>(Class<C> type, Function<C, ? extends Record> code) {
@@ -65,7 +65,7 @@ final class CommandHandlers {
     /** Returns the handler's reply, or throws whatever the handler throws. */
     Record run(Record command) {
         String type = Json.typeOf(command.getClass());
-        if (!byType.containsKey(type)) { // A unit test's Service.call gets here without read.
+        if (!byType.containsKey(type)) { // Only in a unit test, because a node has checked this in read().
             throw new RpcError(RpcError.NOT_SUPPORTED, "no handler for type \"" + type + "\"");
         }
         return byType.get(type).run(command);

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import node.Json;
 import node.RpcError;
 import org.junit.jupiter.api.AfterEach;
@@ -65,10 +66,14 @@ class ServiceProcessesTest {
 
     @BeforeEach
     void compile() throws IOException, SourceProblem {
+        compile(UnaryOperator.identity());
+    }
+
+    private void compile(UnaryOperator<String> edit) throws IOException, SourceProblem {
         NodeSource service = NodeSource.read(Path.of("tests/raft/nodes/total-service.java"));
         var sources = new ArrayList<>(service.companions());
-        sources.add(new NodeSource(service.file(), service.text() + MAIN));
-        Path classes = Files.createDirectory(folder.resolve("classes"));
+        sources.add(new NodeSource(service.file(), edit.apply(service.text()) + MAIN));
+        Path classes = Files.createDirectories(folder.resolve("classes"));
         for (var type :
                 Compilation.of(sources, System.getProperty("java.class.path")).entrySet()) {
             Files.write(classes.resolve(type.getKey() + ".class"), type.getValue());
@@ -125,11 +130,13 @@ class ServiceProcessesTest {
     }
 
     @Test
-    void aStackOverflowStopsTheLeaderAndLogsItsLine() throws IOException, InterruptedException {
+    void aStackOverflowStopsTheLeaderAndRepairedCodeLosesNothing()
+            throws IOException, InterruptedException, SourceProblem {
         for (String id : NODES) {
             start(id);
         }
         postUntilServed(0, "{\"type\":\"read\"}");
+        plus(0, 10);
         String leader =
                 postUntilServed(0, "{\"type\":\"status\"}").get("leader").asString();
 
@@ -138,6 +145,17 @@ class ServiceProcessesTest {
         assertEquals(1, processes.get(leader).waitFor());
         String log = Files.readString(folder.resolve(leader + ".log"));
         assertTrue(log.contains("the handler of plus threw") && log.contains("at Total.plus("), log);
+
+        for (String id : NODES) {
+            kill(id);
+        }
+        compile(code -> code.replace("return plus(request);", ""));
+        for (String id : NODES) {
+            start(id);
+        }
+
+        JsonNode total = postUntilServed(0, "{\"type\":\"read\"}");
+        assertEquals(7, total.get("sum").longValue(), "10 and -3 were committed, and each takes effect once");
     }
 
     /** The other two must serve while a node is down, so each of them is a member. */

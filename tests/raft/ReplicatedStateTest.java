@@ -176,10 +176,14 @@ class ReplicatedStateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"service", "group"})
-    void aReplicaStopsWhenAHandlerOverflowsTheStack(String kind) throws SourceProblem {
+    @CsvSource(delimiter = '|', textBlock = """
+        service | return plus(request);
+        group   | return plus(request);
+        service | throw new NoClassDefFoundError("Missing");
+        """)
+    void aReplicaStopsWhenAHandlerFailsForAReasonInItsJvm(String kind, String statement) throws SourceProblem {
         source = NodeSource.read(Path.of("tests/raft/nodes/total-" + kind + ".java"));
-        changeCode("return new PlusOk\\(sum\\);", "return plus(request);");
+        changeCode("return new PlusOk\\(sum\\);", statement);
         cluster = simulator.cluster(3, () -> code.get());
 
         var failure = assertThrows(SimulationFailure.class, () -> plus(leader(), 1));
@@ -203,6 +207,7 @@ class ReplicatedStateTest {
         cluster = simulator.cluster(1, () -> code.get());
         plus("n0", 7);
         IntStream.range(0, 60).forEach(_ -> plus("n0", 0));
+        assertTrue(new String(cluster.files("n0").get("raft.wal"), UTF_8).contains("{\"expected\":7}"));
 
         cluster.restart("n0");
 

@@ -4,7 +4,10 @@
 import node.Request;
 import node.RpcError;
 
-/** Adds up numbers. Its request {@code read} has the name of one that the key-value store has too. */
+/**
+ * Adds up numbers. Its request {@code read} has the name of one that the key-value store has too. It refuses -1, fails
+ * an assertion at -2, and overflows the stack at -3.
+ */
 final class Total extends Service {
     record Plus(long delta) implements Request<PlusOk> {}
 
