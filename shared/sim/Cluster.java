@@ -178,7 +178,7 @@ public final class Cluster<N extends Node> {
      * @param source returns the request with a given number, from 0. The requests may have different types.
      */
     public Load startLoad(double perSecond, IntFunction<? extends Request<?>> source) {
-        return new Load(this, engine::nodeIds, perSecond, source);
+        return new Load(this, monitor, engine::nodeIds, perSecond, source);
     }
 
     /** As {@link #startLoad(double, IntFunction)}, for a cluster in which only these nodes serve clients. */
@@ -188,7 +188,7 @@ public final class Cluster<N extends Node> {
         }
         ids.forEach(this::server);
         List<String> servers = List.copyOf(ids);
-        return new Load(this, () -> servers, perSecond, source);
+        return new Load(this, monitor, () -> servers, perSecond, source);
     }
 
     private String nextClientId() {

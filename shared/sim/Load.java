@@ -1,8 +1,10 @@
 package sim;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import node.Json;
@@ -37,13 +39,22 @@ public final class Load {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
 
     private final Cluster<?> cluster;
+    private final Monitor monitor;
     private final IntFunction<? extends Request<?>> source;
+    private final List<BiConsumer<Record, Record>> replyListeners = new ArrayList<>();
+    private final List<BiConsumer<Record, RpcError>> errorListeners = new ArrayList<>();
     private final Node client;
     private final LoadDriver driver;
 
-    Load(Cluster<?> cluster, Supplier<List<String>> nodes, double perSecond, IntFunction<? extends Request<?>> source) {
+    Load(
+            Cluster<?> cluster,
+            Monitor monitor,
+            Supplier<List<String>> nodes,
+            double perSecond,
+            IntFunction<? extends Request<?>> source) {
         requireValid(perSecond);
         this.cluster = cluster;
+        this.monitor = monitor;
         this.source = source;
         this.client = cluster.addClient(new Node() {});
         var random = cluster.engine().randomness().stream("arrivals of " + client.id());
@@ -73,11 +84,35 @@ public final class Load {
     @SuppressWarnings("unchecked")
     private <M extends Record & Request<R>, R extends Record> Optional<RpcError> call(String server, Record request) {
         try {
-            client.rpc(server, (M) request, ClusterClient.DEFAULT_TIMEOUT);
+            R reply = client.rpc(server, (M) request, ClusterClient.DEFAULT_TIMEOUT);
+            monitor.runListener(() -> replyListeners.forEach(listener -> listener.accept(request, reply)));
             return Optional.empty();
         } catch (RpcError error) {
+            monitor.runListener(() -> errorListeners.forEach(listener -> listener.accept(request, error)));
             return Optional.of(error);
         }
+    }
+
+    /**
+     * Passes each request of this type that succeeds to a listener, when its reply arrives. The listener can keep the
+     * reply for the load's source to use, or assert on it: an exception fails the run. It must not let time pass.
+     */
+    @SuppressWarnings("unchecked") // The client has parsed the reply as the type that M names.
+    public <M extends Record & Request<R>, R extends Record> void onReply(Class<M> type, BiConsumer<M, R> listener) {
+        replyListeners.add((request, reply) -> {
+            if (type.isInstance(request)) {
+                listener.accept(type.cast(request), (R) reply);
+            }
+        });
+    }
+
+    /** As {@link #onReply}, for requests that fail. Unless the error is definite, the request may still take effect. */
+    public <M extends Record & Request<?>> void onError(Class<M> type, BiConsumer<M, RpcError> listener) {
+        errorListeners.add((request, error) -> {
+            if (type.isInstance(request)) {
+                listener.accept(type.cast(request), error);
+            }
+        });
     }
 
     /**

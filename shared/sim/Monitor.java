@@ -19,7 +19,7 @@ final class Monitor {
     private final Trace trace;
     private final List<Invariant> invariants = new ArrayList<>();
     private Event.Threw uncaught;
-    private Throwable thrownByInvariant;
+    private Throwable thrownByTest;
 
     Monitor(Engine engine, Trace trace) {
         this.engine = engine;
@@ -61,14 +61,26 @@ final class Monitor {
                 engine.incidents().fail(broken, NodeEnded.Reason.INVARIANT);
             }
         } catch (RuntimeException | AssertionError e) {
-            thrownByInvariant = e;
+            thrownByTest = e;
             engine.incidents().fail(broken + ": " + NodeCode.describe(e), NodeEnded.Reason.INVARIANT);
+        }
+    }
+
+    /** Runs a listener of a load, and fails the run if it throws. The load's client would only log the exception. */
+    void runListener(Runnable listener) {
+        try {
+            listener.run();
+        } catch (RuntimeException | AssertionError e) {
+            if (!engine.incidents().hasFailures()) {
+                thrownByTest = e;
+                engine.incidents().fail("a listener of the load threw " + NodeCode.describe(e));
+            }
         }
     }
 
     void requireNoFailure() {
         if (engine.incidents().hasFailures()) {
-            throw failure(engine.incidents().failures().getFirst().text(), thrownByInvariant);
+            throw failure(engine.incidents().failures().getFirst().text(), thrownByTest);
         }
     }
 

@@ -4,12 +4,16 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import node.Node;
 import node.Notice;
 import node.Request;
@@ -28,6 +32,10 @@ class ClusterLoadTest {
 
     record Done() {}
 
+    record Increment(int value) implements Request<Sum> {}
+
+    record Sum(int value) {}
+
     record Heartbeat() implements Notice {}
 
     private static final class Server extends Node {
@@ -40,6 +48,7 @@ class ClusterLoadTest {
             on(Refused.class, _ -> {
                 throw new RpcError(RpcError.ABORT, "refused");
             });
+            on(Increment.class, request -> new Sum(request.value() + 1));
             on(Heartbeat.class, _ -> {});
             every(ofMillis(100), () -> peers().forEach(peer -> send(peer, new Heartbeat())));
         }
@@ -141,6 +150,58 @@ class ClusterLoadTest {
 
         assertEquals(1_000, millis(result.longestOutage()), 20);
         assertEquals(500, millis(result.second(0).median()), 90);
+    }
+
+    @Test
+    void aSourceCanUseEarlierReplies() {
+        Cluster<Server> cluster = simulator.cluster(2, Server::new);
+        var unused = new ArrayDeque<>(List.of(0));
+        var sums = new ArrayList<Integer>();
+        Load load = cluster.startLoad(100, _ -> unused.isEmpty() ? new Quick() : new Increment(unused.remove()));
+        load.onReply(Increment.class, (request, reply) -> {
+            assertEquals(request.value() + 1, reply.value());
+            unused.add(reply.value());
+            sums.add(reply.value());
+        });
+        cluster.runFor(ofSeconds(1));
+        load.stop();
+
+        assertTrue(sums.size() > 50, sums::toString);
+        assertEquals(IntStream.rangeClosed(1, sums.size()).boxed().toList(), sums);
+    }
+
+    @Test
+    void aListenerSeesRefusalsAndLostRequests() {
+        Cluster<Server> cluster = simulator.cluster(1, Server::new);
+        var refusals = new ArrayList<RpcError>();
+        var losses = new ArrayList<RpcError>();
+        Load load = cluster.startLoad(100, number -> number % 2 == 0 ? new Refused() : new Slow());
+        load.onError(Refused.class, (_, error) -> refusals.add(error));
+        load.onError(Slow.class, (_, error) -> losses.add(error));
+        cluster.runFor(ofSeconds(1));
+        cluster.crash("n0");
+        LoadResult result = load.stop();
+
+        assertEquals(result.failures(), refusals.size() + losses.size());
+        assertEquals(RpcError.ABORT, refusals.getFirst().code());
+        assertEquals(
+                List.of(false),
+                losses.stream().map(RpcError::isDefinite).distinct().toList());
+    }
+
+    @Test
+    void aListenerThatThrowsFailsTheRunEvenAtTheLastReply() {
+        Cluster<Server> cluster = simulator.cluster(1, Server::new);
+        var broken = new AssertionError("a broken promise");
+        Load load = cluster.startLoad(100, number -> number == 0 ? new Slow() : new Quick());
+        load.onReply(Slow.class, (_, _) -> {
+            throw broken;
+        });
+        cluster.runFor(ofMillis(200));
+
+        SimulationFailure failure = assertThrows(SimulationFailure.class, load::stop);
+        assertContains(failure.getMessage(), "a listener of the load threw", "a broken promise");
+        assertSame(broken, failure.getCause());
     }
 
     @Test
