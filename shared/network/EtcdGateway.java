@@ -1,5 +1,6 @@
 package network;
 
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -55,6 +56,12 @@ final class EtcdGateway {
         try {
             // The timeout of an HttpRequest would end with the response's headers.
             HttpResponse<String> response = pending.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            if (response.statusCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+                throw unknownOutcome(
+                        member,
+                        "it has no HTTP gateway (status 404). If etcd 3.4 has a configuration file,"
+                                + " add the line \"enable-grpc-gateway: true\" there");
+            }
             JsonNode body = Json.MAPPER.readTree(response.body());
             if (body.has("header")) {
                 return body;

@@ -29,6 +29,7 @@ final class EtcdStore {
     private static final long ABSENT = 0;
 
     private static final Duration CONNECT_PAUSE = Duration.ofMillis(200);
+    private static final String FIRST_RANGE = "/responses/0/response_range";
 
     private record Range(byte[] key) {}
 
@@ -196,7 +197,23 @@ final class EtcdStore {
     }
 
     private Optional<Stored> read(byte[] key) {
-        return storedIn(transact(key, List.of(), new RangeOp(key)));
+        try {
+            return storedIn(transact(key, List.of(), new RangeOp(key)).at(FIRST_RANGE));
+        } catch (RpcError failure) {
+            // Before 3.4.20 and 3.5.7, a full etcd refuses every transaction, but it serves plain reads.
+            JsonNode range = gateway.call("kv/range", new Range(key));
+            JsonNode check = gateway.call("kv/range", new Range(identityKey));
+            if (hasIdentity(check) && check.at("/header/cluster_id").equals(range.at("/header/cluster_id"))) {
+                return storedIn(range);
+            }
+            throw failure;
+        }
+    }
+
+    private boolean hasIdentity(JsonNode range) {
+        return firstEntry(range)
+                .filter(entry -> Arrays.equals(entry.path("value").binaryValue(), identity))
+                .isPresent();
     }
 
     /**
@@ -211,10 +228,8 @@ final class EtcdStore {
         compare.add(new HasValue(identityKey, identity));
         JsonNode result = gateway.call(
                 "kv/txn", new Txn(compare, List.of(operation), List.of(new RangeOp(key), new RangeOp(identityKey))));
-        boolean isSameStore = result.path("succeeded").asBoolean(false)
-                || firstEntry(result.at("/responses/1/response_range"))
-                        .filter(entry -> Arrays.equals(entry.path("value").binaryValue(), identity))
-                        .isPresent();
+        boolean isSameStore =
+                result.path("succeeded").asBoolean(false) || hasIdentity(result.at("/responses/1/response_range"));
         if (!isSameStore) {
             String text = "etcd no longer has this cluster's data. If its data was moved, put it back. If it is lost,"
                     + " start a new cluster, with a new --data-dir on each machine";
@@ -242,7 +257,7 @@ final class EtcdStore {
             if (result.path("succeeded").asBoolean(false)) {
                 return;
             }
-            stored = storedIn(result);
+            stored = storedIn(result.at(FIRST_RANGE));
         }
         throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, "other nodes keep writing this key");
     }
@@ -251,8 +266,8 @@ final class EtcdStore {
         return range.path("kvs").path(0).asOptional();
     }
 
-    private static Optional<Stored> storedIn(JsonNode transaction) {
-        return firstEntry(transaction.at("/responses/0/response_range"))
+    private static Optional<Stored> storedIn(JsonNode range) {
+        return firstEntry(range)
                 .map(entry -> new Stored(
                         Json.MAPPER.readTree(entry.path("value").binaryValue()),
                         entry.path("mod_revision").asLong()));

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import node.Json;
 import node.RpcError;
@@ -113,6 +114,33 @@ class EtcdStoreTest {
             assertEquals(RpcError.ABORT, codeOf(store, large));
             assertEquals(-1, codeOf(store, READ));
             assertTrue(store.connect(true).isInUse());
+        }
+    }
+
+    /** The mock refuses transactions as a full etcd 3.4.16 does, and each of its keys has the same value. */
+    @Test
+    void anOlderFullEtcdServesReadsIfItHasTheIdentity() throws IOException {
+        var value = new AtomicReference<>("Nw=="); // 7 in Base64
+        try (var mock = new LoopbackServer(0)) {
+            mock.start(request -> request.getRequestURI().getPath().endsWith("/txn")
+                    ? Response.text(429, "{\"code\":8,\"message\":\"etcdserver: mvcc: database space exceeded\"}")
+                    : Response.text(
+                            200, "{\"header\":{},\"kvs\":[{\"mod_revision\":\"2\",\"value\":\"" + value + "\"}]}"));
+            var store = new EtcdStore(List.of(URI.create(mock.url())), "test");
+            store.connect(false);
+            assertEquals(body("{'type':'read_ok','value':7}"), store.replyTo(body(READ)));
+
+            value.set("OA==");
+            assertEquals(RpcError.CRASH, codeOf(store, READ));
+        }
+    }
+
+    @Test
+    void anEtcdWithoutItsGatewayIsExplained() throws IOException {
+        try (var mock = new LoopbackServer(0)) {
+            mock.start(_ -> Response.text(404, "404 page not found"));
+            ObjectNode reply = new EtcdStore(List.of(URI.create(mock.url())), "test").replyTo(body(WRITE));
+            assertContains(reply.toString(), "enable-grpc-gateway: true");
         }
     }
 
