@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,14 +20,17 @@ import java.util.stream.Stream;
  * Where one node's files lie. Several nodes can get the same directory, so each has a folder in it:
  *
  * <pre>
- * .format            the version of this layout, 2
- * node=n0/raft.wal   a file of n0. No file's name contains "=", so none collides with a folder.
- * raft.wal           a file of format 1, which had no folders
+ * .format                 the version of this layout, 2
+ * node=n0/raft.wal        a file of n0. No file's name contains "=", so none collides with a folder.
+ * node=n0/_min.raft.wal   its {@link MinimumSize}, if it has one
+ * raft.wal                a file of format 1, which had no folders
  * </pre>
  *
  * <p>Format 1 did not record which node wrote a file, and every node could read it. So a node copies such a file into
  * its folder when it first uses that name. The original never changes, so it does not matter which node starts first,
  * and a copy that a crash interrupts is simply made again.
+ *
+ * <p>Replacing, truncating and forcing take turns, because Windows cannot rename over a file that is open.
  */
 final class DataDirectory {
     private static final String FORMAT_FILE = ".format";
@@ -39,6 +44,8 @@ final class DataDirectory {
 
     /** The names of the files of format 1 that the node has not used yet. */
     private final Set<String> originals = new HashSet<>();
+
+    private final Map<Path, MinimumSize> minimumSizes = new HashMap<>();
 
     /** Opens or creates the directory {@code root}, and the node's folder in it. */
     DataDirectory(Path root, String nodeId, Consumer<String> log) throws IOException {
@@ -57,6 +64,13 @@ final class DataDirectory {
         }
         DurableFiles.forceEntries(root);
         filesIn(root).forEach(file -> originals.add(file.getFileName().toString()));
+    }
+
+    private MinimumSize minimumSizeOf(Path file) throws IOException {
+        if (!minimumSizes.containsKey(file)) {
+            minimumSizes.put(file, new MinimumSize(file));
+        }
+        return minimumSizes.get(file);
     }
 
     private String readFormat() throws IOException {
@@ -90,24 +104,35 @@ final class DataDirectory {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Files::isRegularFile)
                     .filter(file -> !file.endsWith(REPLACEMENT_FILE))
+                    .filter(file -> !file.getFileName().toString().startsWith(MinimumSize.PREFIX))
                     .toList();
         }
     }
 
     /** The contents must be durable before the rename, or a power loss could leave the new name on an empty file. */
-    void replace(Path file, byte[] bytes) throws IOException {
+    synchronized void replace(Path file, byte[] bytes) throws IOException {
+        minimumSizeOf(file).lowerTo(bytes.length);
         Path replacement = folder.resolve(REPLACEMENT_FILE);
         Files.write(replacement, bytes);
         force(replacement);
         Files.move(replacement, file, ATOMIC_MOVE);
     }
 
-    /** Makes these files durable, and the names of all the node's files. */
-    void force(List<Path> files) throws IOException {
-        for (Path file : files) {
-            force(file);
+    synchronized void truncate(Path file, long size) throws IOException {
+        minimumSizeOf(file).lowerTo(size);
+        try (var channel = FileChannel.open(file, WRITE)) {
+            channel.truncate(size);
         }
+    }
+
+    /** Makes these files durable, and the names of all the node's files. */
+    synchronized void force(List<Path> files) throws IOException {
         DurableFiles.forceEntries(folder);
+        for (Path file : files) {
+            long size = Files.size(file); // The node may append more in the meantime.
+            force(file);
+            minimumSizeOf(file).raiseTo(size);
+        }
     }
 
     /** Windows flushes a file only if it is open for writing. */

@@ -2,11 +2,9 @@ package node;
 
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -87,8 +85,8 @@ final class FileStorage implements Storage {
     @Override
     public synchronized void truncate(String file, long size) {
         Path path = pathOf(file);
-        try (var channel = FileChannel.open(path, WRITE)) {
-            channel.truncate(size);
+        try {
+            directory.truncate(path, size);
         } catch (IOException e) {
             throw stopNode("truncate", path, e);
         }
@@ -103,6 +101,7 @@ final class FileStorage implements Storage {
         } catch (IOException e) {
             throw stopNode("replace", path, e);
         }
+        unsynced.add(path); // Windows cannot sync a directory, so only a sync of the file can cover its new name.
     }
 
     @Override

@@ -2,9 +2,11 @@ package node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
@@ -13,20 +15,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import jdk.jfr.Recording;
-import jdk.jfr.consumer.RecordingFile;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import testing.ForcedFiles;
 
 /** The disk of a process. */
 class FileStorageTest {
@@ -131,31 +136,97 @@ class FileStorageTest {
         assertEquals("2\n", Files.readString(folder.resolve("my disk/.format")));
     }
 
-    @Test
-    void syncForcesTheFileAndEveryDirectoryThatLeadsToIt() throws IOException, InterruptedException {
-        Path events = folder.resolve("events.jfr");
-        try (var recording = new Recording()) {
-            recording.enable("jdk.FileForce").withoutThreshold();
-            recording.start();
+    private static void sync(FileStorage storage, RealTimeLoop loop) throws InterruptedException {
+        loop.submit(List.of(() -> {
+            Loop.Await<Void> done = loop.await(storage);
+            storage.sync(done);
+            done.get();
+            loop.close();
+        }));
+        loop.run();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void syncForcesTheFileAndEveryDirectoryThatLeadsToIt(boolean isReplaced) throws Exception {
+        List<Path> forced = ForcedFiles.during(() -> {
             FileStorage storage = open();
-            storage.append("log", new byte[] {1});
-            loop.submit(List.of(() -> {
-                Loop.Await<Void> done = loop.await(this);
-                storage.sync(done);
-                done.get();
-                loop.close();
-            }));
-            loop.run();
-            recording.dump(events);
-        }
-        Set<String> forced = RecordingFile.readAllEvents(events).stream()
-                .filter(event -> event.getEventType().getName().equals("jdk.FileForce"))
-                .map(event -> String.valueOf(event.getString("path")))
-                .collect(Collectors.toSet());
+            if (isReplaced) {
+                storage.replace("log", new byte[] {1});
+            } else {
+                storage.append("log", new byte[] {1});
+            }
+            sync(storage, loop);
+        });
         Path disk = folder.resolve("my disk");
         for (Path path : List.of(folder, disk, disk.resolve("node=n0"), disk.resolve("node=n0/log"))) {
-            assertTrue(forced.contains(path.toString()), forced::toString);
+            assertTrue(forced.contains(path), forced::toString);
         }
+    }
+
+    /** A named pipe keeps the sync waiting in its call of open, until the pipe has a reader. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void noFileIsRenamedOverOneThatIsBeingSynced() throws Exception {
+        var directory = new DataDirectory(folder, "n0", log::add);
+        Path file = directory.pathOf("log");
+        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+        Thread syncer = Thread.ofPlatform().daemon().start(new FutureTask<>(() -> {
+            directory.force(List.of(file));
+            return file;
+        }));
+        while (!List.of(syncer.getStackTrace()).toString().contains("DataDirectory.force")) {
+            Thread.yield();
+        }
+
+        var replaced = new FutureTask<>(() -> {
+            directory.replace(file, new byte[] {1});
+            return Files.size(file);
+        });
+        Thread replacer = Thread.ofPlatform().daemon().start(replaced);
+        while (replacer.isAlive() && replacer.getState() != Thread.State.BLOCKED) {
+            Thread.yield();
+        }
+
+        assertFalse(Files.isRegularFile(file));
+        Files.readAllBytes(file);
+        assertEquals(1, replaced.get());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "write-ahead log, format 1\n"})
+    void aSyncedFileThatSomeoneHasEmptiedIsFoundUntilItIsBack(String rest) throws Exception {
+        String text = "write-ahead log, format 1\n93833ecb term_and_vote {}\n";
+        FileStorage storage = open();
+        storage.append("log", text.getBytes(UTF_8));
+        sync(storage, loop);
+
+        Path file = Files.writeString(folder.resolve("my disk/node=n0/log"), rest);
+        assertEquals(Optional.of(file.toFile()), emptiedFile());
+
+        Files.writeString(file, text);
+        assertEquals(Optional.empty(), emptiedFile());
+    }
+
+    private Optional<File> emptiedFile() {
+        return MinimumSize.emptiedFileIn(folder.resolve("my disk/node=n0").toFile());
+    }
+
+    @Test
+    void aNodeMayEmptyItsOwnFilesAndACrashMayTakeWhatWasNotSynced() throws Exception {
+        FileStorage storage = open();
+        storage.append("truncated", new byte[100]);
+        storage.append("replaced", new byte[100]);
+        storage.append("torn", new byte[10]);
+        sync(storage, loop);
+
+        storage.truncate("truncated", 0);
+        storage.replace("replaced", new byte[1]);
+        storage.append("torn", new byte[100]);
+        Files.write(folder.resolve("my disk/node=n0/torn"), new byte[10]);
+
+        assertEquals(Optional.empty(), emptiedFile());
     }
 
     /** Like Windows, a zip file has no POSIX attributes, and does not let a program open a directory. */
