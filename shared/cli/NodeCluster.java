@@ -17,20 +17,30 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import network.ClusterDirectory;
 import network.ClusterOptions;
 import network.NodeProcess;
 
-/** Runs the processes of a node's cluster on this machine, shows what they announce, and restarts each one that exits. */
+/**
+ * Runs the processes of a node's cluster on this machine, shows what they announce, and restarts each one that exits,
+ * until its second fatal error.
+ */
 final class NodeCluster {
     /** Long enough to watch the others carry on alone. */
     private static final Duration RESTART_DELAY = Duration.ofSeconds(3);
+
+    /** One restart can cure a disk that was full. After that, more would only repeat the message. */
+    private static final int MAX_FATAL_ERRORS = 2;
 
     private final NodeProgram program;
     private final ClusterOptions options;
     private final Path directory;
     private final PrintWriter out;
+    private final Map<String, Integer> fatalErrors = new ConcurrentHashMap<>();
 
     /** The line in which a node has listed its clients' requests. */
     private volatile String requests;
@@ -60,11 +70,13 @@ final class NodeCluster {
             processes.forEach(
                     (id, process) -> out.printf("  %-5s  %-22s  pid %s%n", id, options.location(id), process.pid()));
             introduce(target, processes.firstEntry().getKey());
-            processes.forEach((id, process) ->
-                    Thread.ofPlatform().daemon().start(() -> keepRunning(id, process, firstLines.get(id))));
-            while (true) {
-                LockSupport.park();
+            try (var supervisors = Executors.newThreadPerTaskExecutor(
+                    Thread.ofPlatform().daemon().factory())) {
+                processes.forEach(
+                        (id, process) -> supervisors.execute(() -> keepRunning(id, process, firstLines.get(id))));
             }
+            Children.requireToLive();
+            throw new UserError("All processes have stopped.", ExitCodes.FAIL);
         } finally {
             Children.kill(List.copyOf(processes.values()));
         }
@@ -100,6 +112,7 @@ final class NodeCluster {
                 requests = line;
             } else {
                 lines.add(line);
+                countIfFatal(id, line);
             }
         }
         Children.requireToLive();
@@ -129,19 +142,34 @@ final class NodeCluster {
 
     private void keepRunning(String id, Process first, List<String> firstLines) {
         firstLines.forEach(line -> show(id, line));
-        Process process = first;
-        while (true) {
+        for (var running = Optional.of(first); running.isPresent(); running = restart(id)) {
+            Process process = running.get();
             try {
-                process.inputReader().lines().forEach(line -> show(id, line));
+                process.inputReader().lines().forEach(line -> {
+                    show(id, line);
+                    countIfFatal(id, line);
+                });
             } catch (UncheckedIOException _) {
                 // The process has been killed.
             }
             int exitCode = process.onExit().join().exitValue();
             Children.requireToLive();
             Children.kill(List.of(process));
-            out.println(id + " exited with code " + exitCode + ". It restarts in " + RESTART_DELAY.toSeconds() + " s.");
-            process = restart(id);
+            String next = mayRestart(id) ? " It restarts in " + RESTART_DELAY.toSeconds() + " s." : "";
+            out.println(id + " exited with code " + exitCode + "." + next);
         }
+        out.println(id + " stays stopped after its second fatal error. See " + log(id)
+                + ". Once you have removed the cause, run this command again with --id " + id + ".");
+    }
+
+    private void countIfFatal(String id, String line) {
+        if (line.startsWith(NodeProcess.FATAL)) {
+            fatalErrors.merge(id, 1, Integer::sum);
+        }
+    }
+
+    private boolean mayRestart(String id) {
+        return fatalErrors.getOrDefault(id, 0) < MAX_FATAL_ERRORS;
     }
 
     private void show(String id, String line) {
@@ -149,9 +177,9 @@ final class NodeCluster {
     }
 
     /** Keeps trying, and reports each new reason for a failure. */
-    private Process restart(String id) {
+    private Optional<Process> restart(String id) {
         String lastReason = "";
-        while (true) {
+        while (mayRestart(id)) {
             var started = new ArrayList<Process>();
             try {
                 Thread.sleep(RESTART_DELAY);
@@ -159,7 +187,7 @@ final class NodeCluster {
                 started.add(process);
                 awaitReady(id, process).forEach(line -> show(id, line));
                 out.println(id + " has restarted: pid " + process.pid());
-                return process;
+                return Optional.of(process);
             } catch (IOException | UserError | InterruptedException e) {
                 Children.requireToLive();
                 Children.kill(started);
@@ -169,5 +197,6 @@ final class NodeCluster {
                 lastReason = String.valueOf(e.getMessage());
             }
         }
+        return Optional.empty();
     }
 }

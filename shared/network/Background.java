@@ -38,10 +38,10 @@ final class Background {
                 problem.getCause().printStackTrace(); // The log shows the line of the user's code.
             }
             if (problem instanceof FatalError || problem instanceof UncheckedIOException) {
-                announce(problem.getMessage());
+                announce(NodeProcess.FATAL + problem.getMessage());
             } else {
                 problem.printStackTrace();
-                terminal.accept(problem.toString());
+                terminal.accept(NodeProcess.FATAL + problem);
             }
         } finally {
             Runtime.getRuntime().halt(1);

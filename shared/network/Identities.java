@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import node.MinimumSize;
 import node.RpcError;
 import node.Storage;
 
@@ -22,7 +24,7 @@ import node.Storage;
  * that it meets under each name, in the cluster's directory, and sends nothing to a process that has another.
  *
  * <p>A new disk cannot tell a first start from a start after a loss. So its node serves only once it is <i>admitted</i>:
- * a majority of its peers has recorded its identity. Any two such majorities overlap, so no name is admitted twice.
+ * enough {@link Witnesses} have recorded its identity.
  *
  * <p>A node that stores nothing needs no identity, so any machine can take its place. It learns the store's identity
  * from its peers. It accepts a store that no peer knows only if nobody has used that store.
@@ -36,9 +38,15 @@ final class Identities {
      *
      * @param yours the identity that it remembers for the one that has connected
      * @param store the identity that it remembers for the store
+     * @param members Raft's latest members, for a replacement that awaits its admission
      */
     record Introduction(
-            String name, Optional<String> identity, boolean admitted, Optional<String> yours, Optional<String> store) {}
+            String name,
+            Optional<String> identity,
+            boolean admitted,
+            Optional<String> yours,
+            Optional<String> store,
+            Optional<List<String>> members) {}
 
     private final Path directory;
     private final String name;
@@ -47,32 +55,50 @@ final class Identities {
     private final boolean isDirectoryOlder;
     private final Map<String, String> remembered = new HashMap<>();
     private final int peerCount;
-
-    /** The peers that have not recorded this disk's identity, by their original names. */
-    private final Set<String> unawarePeers;
+    private final Witnesses witnesses;
+    private final Set<String> admittedPeers = ConcurrentHashMap.newKeySet();
+    private final Supplier<Optional<List<String>>> members;
 
     private boolean isStranger;
 
     /** While a peer uses another store, one of the two acknowledges writes that the cluster will not have. */
     private Instant storeDisputedUntil = Instant.MIN;
 
-    /** @throws StartFailure if this directory shows that the process has lost data */
-    Identities(Path directory, String name, List<String> nodes, boolean canReplaceNodes) {
+    /**
+     * @param members asks the node for Raft's latest members, and may block
+     * @throws StartFailure if this directory shows that the process has lost data
+     */
+    Identities(
+            Path directory,
+            String name,
+            List<String> nodes,
+            boolean canReplaceNodes,
+            Supplier<Optional<List<String>>> members) {
+        this.members = members;
         this.directory = directory;
         this.name = name;
         this.canReplaceNodes = canReplaceNodes;
         isDirectoryOlder = ClusterDirectory.hasFormat1(directory);
-        unawarePeers = new TreeSet<>(nodes);
-        unawarePeers.remove(ProcessNames.original(name));
-        peerCount = unawarePeers.size();
+        List<String> peers = nodes.stream()
+                .filter(node -> !node.equals(ProcessNames.original(name)))
+                .toList();
+        peerCount = peers.size();
+        witnesses = new Witnesses(name, peers);
         Path folder = Storage.folderOf(directory, name);
         disk = new DiskIdentity(folder, isDirectoryOlder && Files.isDirectory(folder));
         if (differ(remembered(name), disk.identity())) {
-            throw StartFailure.ofResource(folder + " is not the disk that " + name + " had. " + adviceOnLoss(name));
+            throw lostDisk(folder + " is not the disk that " + name + " had");
         }
         disk.missingFile().ifPresent(file -> {
-            throw StartFailure.ofResource(file + " is missing. " + adviceOnLoss(name));
+            throw lostDisk(file + " is missing");
         });
+        MinimumSize.emptiedFileIn(folder.toFile()).ifPresent(file -> {
+            throw lostDisk(file + " has been emptied");
+        });
+    }
+
+    private StartFailure lostDisk(String evidence) {
+        return StartFailure.ofResource(evidence + ". " + adviceOnLoss(name));
     }
 
     /** Gives this process's disk an identity, unless it has one. */
@@ -98,8 +124,13 @@ final class Identities {
         remember(name, disk.identity().orElseThrow());
     }
 
-    synchronized Introduction introduceTo(String peer) {
-        return new Introduction(name, disk.identity(), disk.isAdmitted(), remembered(peer), remembered(STORE));
+    Introduction introduceTo(String peer) {
+        boolean needsMembers = ProcessNames.isReplacement(peer) && !admittedPeers.contains(peer);
+        Optional<List<String>> latest = needsMembers ? members.get() : Optional.empty();
+        synchronized (this) {
+            return new Introduction(
+                    name, disk.identity(), disk.isAdmitted(), remembered(peer), remembered(STORE), latest);
+        }
     }
 
     /** Records a peer's identity, or refuses the peer. */
@@ -124,9 +155,12 @@ final class Identities {
             throw new Refusal(peer.name() + " uses another store. " + adviceOnWrongStore());
         }
         peer.identity().ifPresent(identity -> remember(peer.name(), identity));
+        if (peer.admitted()) {
+            admittedPeers.add(peer.name());
+        }
         if (peer.yours().isPresent()) {
-            unawarePeers.remove(ProcessNames.original(peer.name()));
-            if (2 * unawarePeers.size() < peerCount) {
+            boolean areEnough = witnesses.add(peer.name(), peer.members());
+            if (areEnough) {
                 admit();
             }
         }
@@ -186,9 +220,10 @@ final class Identities {
         }
         await(this::mayServe);
         if (!mayServe()) {
-            String reason = isStranger
+            String reason = isStranger || witnesses.knowNameAsMember()
                     ? "its peers remember another one. " + adviceOnStranger(name)
-                    : "serves once its peers have recorded that. It waits for " + String.join(", ", unawarePeers);
+                    : "serves once its peers have recorded that. It waits for "
+                            + String.join(", ", witnesses.awaited());
             throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, name + " has a new disk, and " + reason);
         }
     }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -25,6 +26,7 @@ import node.Node;
 import node.RealTimeLoop;
 import node.RpcError;
 import node.Storage;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Connects one node to its peers, its clients, the store and its disk. Any thread may call it. */
@@ -34,6 +36,9 @@ final class NetworkDriver implements Driver, ClientServer.Backend {
 
     /** A node restores its state when it gets {@code init}, and that may take long. */
     private static final Duration INIT_TIMEOUT = Duration.ofHours(1);
+
+    /** A heartbeat waits for this, so it is well below {@link PeerListener#SILENCE_MILLIS}. */
+    private static final Duration MEMBERS_TIMEOUT = Duration.ofSeconds(1);
 
     private final String program;
     private final ClusterOptions options;
@@ -71,7 +76,7 @@ final class NetworkDriver implements Driver, ClientServer.Backend {
         Path directory = options.directory(program);
         ClusterDirectory.claim(program, options);
         lock = ClusterDirectory.lock(directory, id);
-        identities = new Identities(directory, id, options.nodes(), canReplaceNodes);
+        identities = new Identities(directory, id, options.nodes(), canReplaceNodes, this::members);
         if (Disk.isUsedBy(node)) {
             identities.useDisk();
         }
@@ -81,6 +86,22 @@ final class NetworkDriver implements Driver, ClientServer.Backend {
         for (String process : options.processes()) {
             byte[] greeting = (greetingTo(process) + id + "\n").getBytes(UTF_8);
             links.put(process, new PeerLink(process, options.peerAddress(process), greeting, identities));
+        }
+    }
+
+    /** Returns nothing if the node does not serve {@code raft_members}, and an empty list if it cannot reply now. */
+    private Optional<List<String>> members() {
+        try {
+            ObjectNode reply =
+                    inbox.call(Json.MAPPER.createObjectNode().put("type", "raft_members"), 0, MEMBERS_TIMEOUT);
+            return reply.path("code").asInt(0) == RpcError.NOT_SUPPORTED
+                    ? Optional.empty()
+                    : Optional.of(reply.path("members")
+                            .valueStream()
+                            .map(JsonNode::asString)
+                            .toList());
+        } catch (RpcError _) {
+            return Optional.of(List.of());
         }
     }
 
@@ -136,6 +157,7 @@ final class NetworkDriver implements Driver, ClientServer.Backend {
     private void initialise() {
         node.start(this);
         Background.start("loop", this::runLoop);
+        Background.start("watchdog", new Watchdog(loop, labels)::watch);
         List<String> nodes = ProcessNames.isReplacement(id)
                 ? Stream.concat(options.nodes().stream(), Stream.of(id)).toList()
                 : options.nodes();

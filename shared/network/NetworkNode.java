@@ -16,6 +16,8 @@ import picocli.CommandLine.ParameterException;
 
 /** Runs one node of a cluster as this process. It talks to its peers over TCP, and to its clients over HTTP. */
 public final class NetworkNode {
+    private static final List<String> STORE_OPTIONS = List.of("--etcd", "--store-address");
+
     private NetworkNode() {}
 
     /**
@@ -32,12 +34,12 @@ public final class NetworkNode {
             List<Class<? extends Request<?>>> requests,
             String... arguments) {
         List<String> types = requests.stream().map(Json::typeOf).toList();
-        serve(name, node, _ -> types, arguments, System.out, System.err);
+        serve(name, node, _ -> types, List.of(), arguments, System.out, System.err);
     }
 
-    /** Serves a node that names its clients' requests itself, such as a replicated service. */
+    /** Serves a node that names its clients' requests itself, such as a replicated service. Its help omits the store. */
     public static <N extends Node & ServesClients> void serve(String name, Supplier<N> node, String... arguments) {
-        serve(name, node, ServesClients::clientRequestTypes, arguments, System.out, System.err);
+        serve(name, node, ServesClients::clientRequestTypes, STORE_OPTIONS, arguments, System.out, System.err);
     }
 
     /** Prints a line to {@code out} when the node is ready, or to {@code err} if it cannot start. */
@@ -45,11 +47,12 @@ public final class NetworkNode {
             String name,
             Supplier<N> factory,
             Function<? super N, List<String>> requestTypes,
+            List<String> hiddenOptions,
             String[] arguments,
             PrintStream out,
             PrintStream err) {
         try {
-            ClusterOptions options = parse(name, arguments);
+            ClusterOptions options = parse(name, hiddenOptions, arguments);
             String id = options.id()
                     .orElseThrow(() -> StartFailure.ofOptions(
                             "say which process to start, as in --id n0. --help lists the options"));
@@ -72,7 +75,7 @@ public final class NetworkNode {
         }
     }
 
-    private static ClusterOptions parse(String name, String[] arguments) {
+    private static ClusterOptions parse(String name, List<String> hiddenOptions, String[] arguments) {
         var options = new ClusterOptions();
         var parser = new CommandLine(options).setCommandName(name);
         parser.getCommandSpec()
@@ -81,7 +84,11 @@ public final class NetworkNode {
                         .description("Show this help.")
                         .build());
         try {
-            if (CommandLine.printHelpIfRequested(parser.parseArgs(arguments))) {
+            if (parser.parseArgs(arguments).isUsageHelpRequested()) {
+                hiddenOptions.stream()
+                        .map(parser.getCommandSpec()::findOption)
+                        .forEach(parser.getCommandSpec()::remove);
+                parser.usage(System.out);
                 System.exit(0);
             }
         } catch (ParameterException e) {

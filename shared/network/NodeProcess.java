@@ -18,6 +18,9 @@ public final class NodeProcess {
     /** Begins an earlier line, which lists the types of request that clients may send. */
     public static final String REQUESTS = "Clients can POST these types of request: ";
 
+    /** Begins the line that says why the process stops. */
+    public static final String FATAL = "fatal: ";
+
     private NodeProcess() {}
 
     /**
@@ -34,7 +37,8 @@ public final class NodeProcess {
             return types;
         };
         String[] options = Arrays.copyOfRange(arguments, 4, arguments.length);
-        NetworkNode.serve(arguments[0], () -> (Node) create(arguments[1]), requestTypes, options, terminal, terminal);
+        NetworkNode.serve(
+                arguments[0], () -> (Node) create(arguments[1]), requestTypes, List.of(), options, terminal, terminal);
     }
 
     private static List<String> requestTypes(Node node, String chosen, String suggested) {

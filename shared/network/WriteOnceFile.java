@@ -33,9 +33,9 @@ record WriteOnceFile(Path path) {
                 channel.lock();
                 if (channel.size() == 0) {
                     channel.write(ByteBuffer.wrap(text.getBytes(UTF_8)), 0);
-                    channel.force(true);
-                    DurableFiles.forceEntries(path.getParent());
                 }
+                channel.force(true); // A process that was killed may have left a line that is not durable yet.
+                DurableFiles.forceEntries(path.getParent());
                 return new String(Channels.newInputStream(channel).readAllBytes(), UTF_8).strip();
             }
         } catch (IOException e) {

@@ -3,6 +3,7 @@ package network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static testing.Texts.assertContains;
 
 import java.io.IOException;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import node.Node;
+import node.ServesClients;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import testing.ForcedFiles;
+import testing.Jvm;
 
 class ClusterSetupTest {
     @TempDir
@@ -85,6 +90,34 @@ class ClusterSetupTest {
         Files.createDirectory(folder.resolve("node=n0"));
         Files.createDirectory(folder.resolve("node=n0b")); // Its start has failed.
         assertEquals("n0", ClusterDirectory.currentName(folder, "n0"));
+    }
+
+    @Test
+    void aLineThatIsAlreadyWrittenIsSyncedToo() throws Exception {
+        Path file = Files.writeString(folder.resolve("identity"), "first\n");
+        List<Path> forced = ForcedFiles.during(() -> assertEquals("first", new WriteOnceFile(file).write("second")));
+        assertTrue(forced.containsAll(List.of(file, folder)), forced::toString);
+    }
+
+    static final class ServiceMain extends Node implements ServesClients {
+        @Override
+        public List<String> clientRequestTypes() {
+            return List.of();
+        }
+
+        static void main(String[] arguments) {
+            NetworkNode.serve("service", ServiceMain::new, arguments);
+        }
+    }
+
+    @Test
+    void theHelpOfAServiceOffersNoStore() throws IOException {
+        String help = Jvm.builder(Jvm.command(ServiceMain.class, "--help"))
+                .start()
+                .inputReader()
+                .readAllAsString();
+        assertContains(help, "--peers", "--data-dir");
+        assertFalse(help.contains("--etcd") || help.contains("--store-address"), help);
     }
 
     @Test

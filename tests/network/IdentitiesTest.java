@@ -9,7 +9,9 @@ import static testing.Texts.assertContains;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import node.Storage;
 import org.junit.jupiter.api.Test;
@@ -31,8 +33,18 @@ class IdentitiesTest {
     @TempDir
     Path folder;
 
+    /** The latest members in each node's log. A node without an entry does not report them. */
+    private final Map<String, List<String>> members = new HashMap<>();
+
     private Process withoutDisk(String name, String machine) {
-        return new Process(name, new Identities(folder.resolve(machine), name, List.of("n0", "n1", "n2"), true));
+        return new Process(
+                name,
+                new Identities(
+                        folder.resolve(machine),
+                        name,
+                        List.of("n0", "n1", "n2"),
+                        true,
+                        () -> Optional.ofNullable(members.get(name))));
     }
 
     private Process withDisk(String name, String machine) throws IOException {
@@ -88,6 +100,51 @@ class IdentitiesTest {
         Process replacement = withDisk("n1b", "d");
         connect(withDisk("n0", "a"), replacement, third);
         assertTrue(replacement.isAdmitted());
+    }
+
+    private boolean admits(String name, String machine, Process... witnesses) throws IOException {
+        Process replacement = withDisk(name, machine);
+        for (Process witness : witnesses) {
+            connect(witness, replacement);
+        }
+        return replacement.isAdmitted();
+    }
+
+    @Test
+    void aReplacementWaitsOnlyForAMajorityOfTheMembers() throws IOException {
+        foundCluster("a", "b", "c");
+        Process first = withDisk("n0", "a");
+        for (List<String> list : List.of(List.<String>of(), List.of("n0", "n1", "n2"), List.of("n0", "n2"))) {
+            members.put("n0", list);
+            assertFalse(admits("n1b", "d", first), list::toString);
+        }
+
+        members.put("n0", List.of("n0"));
+
+        assertTrue(admits("n1b", "d", first));
+    }
+
+    @Test
+    void aRemovedNodeWithAnOldListCannotAdmitANameAgain() throws IOException {
+        foundCluster("a", "b", "c");
+        members.put("n0", List.of("n0"));
+        assertTrue(admits("n1b", "d", withDisk("n0", "a")));
+
+        members.put("n2", List.of("n0", "n2")); // The last list that it received.
+
+        assertFalse(admits("n1b", "second disk", withDisk("n2", "c")));
+        assertRefused(() -> admits("n1b", "second disk", withDisk("n0", "a")), "n1b does not have the disk");
+    }
+
+    @Test
+    void membersThatNeverMetAMembersDiskDoNotAdmitAnother() throws IOException {
+        Process[] witnesses = {withDisk("n0b", "a"), withDisk("n2b", "c")};
+        members.put("n0b", List.of("n0b", "n1b", "n2b"));
+        members.put("n2b", List.of("n0b", "n1b", "n2b"));
+        assertFalse(admits("n1b", "second disk", witnesses));
+
+        members.put("n2b", List.of("n0b", "n2b")); // It lags behind the addition of n1b.
+        assertFalse(admits("n1b", "second disk", witnesses));
     }
 
     @Test

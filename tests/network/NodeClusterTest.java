@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import node.Json;
+import node.RpcError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +87,7 @@ class NodeClusterTest {
             Path folderOfStore = folder.resolve("node=store");
             Files.move(folderOfStore, folder.resolve("moved"));
 
-            cluster.awaitLine("store: cannot ");
+            cluster.awaitLine("store: fatal: cannot ");
             assertContains(cluster.awaitLine("store cannot start"), "is not the disk that store had");
             Files.move(folder.resolve("moved"), folderOfStore);
             cluster.awaitRestart(List.of("store"));
@@ -132,6 +133,95 @@ class NodeClusterTest {
                 assertEquals(
                         7, replacement.callUntilServed(1, READ).get("value").intValue());
             }
+        }
+    }
+
+    @Test
+    @FullRun
+    void aNodeWhoseLogWasEmptiedDoesNotStart() throws IOException {
+        try (var cluster = new RunningCluster(folder, "8e", "--node-count=1")) {
+            cluster.callUntilServed(0, "{\"type\":\"write\",\"key\":1,\"value\":7}");
+            cluster.stop();
+        }
+        Path log = Files.writeString(folder.resolve("node=n0/raft.wal"), "");
+
+        var failure =
+                assertThrows(AssertionError.class, () -> new RunningCluster(folder, "8e", "--node-count=1").close());
+
+        assertContains(failure.getMessage(), log + " has been emptied", "--id n0b");
+        assertEquals(0, Files.size(log));
+    }
+
+    @Test
+    @FullRun
+    void aClusterThatHasShrunkAdmitsAReplacement() throws IOException {
+        String file = Files.writeString(folder.resolve("Shrunk.java"), """
+            import java.util.List;
+            import node.*;
+
+            class Shrunk extends Node {
+                record AddMember() implements Request<Members> {}
+                record RaftMembers() implements Request<Members> {}
+                record Members(List<String> members) {}
+                final Disk disk = new Disk(this);
+
+                Shrunk() {
+                    on(AddMember.class, _ -> new Members(List.of(id())));
+                    on(RaftMembers.class, _ -> new Members(List.of("n0")));
+                }
+            }
+            """).toString();
+        int port = FreePorts.block();
+        try (var _ = new RunningCluster(port, folder.resolve("0"), file, "--id=n0");
+                var replacement = new RunningCluster(port, folder.resolve("1"), file, "--id=n1b")) {
+            assertContains(
+                    replacement.callUntilServed(1, "{\"type\":\"add_member\"}").toString(), "n1b");
+        }
+    }
+
+    private RunningCluster faultyNode() throws IOException {
+        Path file = Files.writeString(folder.resolve("Faulty.java"), """
+            import node.*;
+
+            class Faulty extends Node {
+                record Spin() implements Request<Done> {}
+                record Stop() implements Request<Done> {}
+                record Done() {}
+
+                Faulty() {
+                    on(Stop.class, _ -> { throw new FatalError("this replica differs"); });
+                    on(Spin.class, _ -> {
+                        new SimulatorHints(this).label("applying", "spin");
+                        while (true) {}
+                    });
+                }
+            }
+            """);
+        return new RunningCluster(folder.resolve("data"), file.toString(), "--node-count=1", "--id=n0");
+    }
+
+    @Test
+    @FullRun
+    void anEndlessHandlerIsNamedOnTheTerminalAndInTheLog() throws IOException {
+        try (var cluster = faultyNode()) {
+            assertThrows(RpcError.class, () -> cluster.call(0, "{\"type\":\"spin\"}"));
+
+            assertContains(cluster.awaitLine("n0: a handler has not returned"), "applying=spin");
+            assertContains(cluster.awaitLine("n0: "), "Faulty.java:12");
+            assertContains(Files.readString(folder.resolve("data/logs/n0.log")), "applying=spin", "Faulty.java:12");
+        }
+    }
+
+    @Test
+    @FullRun
+    void aNodeStaysStoppedAfterItsSecondFatalError() throws IOException {
+        try (var cluster = faultyNode()) {
+            for (String consequence : List.of("n0 has restarted", "n0 stays stopped")) {
+                assertThrows(RpcError.class, () -> cluster.call(0, "{\"type\":\"stop\"}"));
+                cluster.awaitLine("n0: fatal: this replica differs");
+                cluster.awaitLine(consequence);
+            }
+            cluster.awaitLine("All processes have stopped");
         }
     }
 

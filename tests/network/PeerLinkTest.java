@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import node.Json;
@@ -45,7 +46,7 @@ class PeerLinkTest {
     }
 
     private Identities identities(String name) {
-        return new Identities(folder, name, List.of("n0", "n1", "n2"), false);
+        return new Identities(folder, name, List.of("n0", "n1", "n2"), false, Optional::empty);
     }
 
     private PeerLink linkToN1(int port) {
