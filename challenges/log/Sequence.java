@@ -6,8 +6,10 @@ import node.*;
 /**
  * One sequence of slots for all logs. It applies each slot once, in order, and never skips a free one. A node
  * acknowledges a write only after applying it, so every acknowledged write lies below the first free slot.
+ *
+ * <p>{@link #catchUp} and {@link #store} are not private, so that the chapter's variants can use simpler ones.
  */
-final class Sequence implements Appender {
+class Sequence implements Appender {
     /** A claim can win all the slots that it tries at once, and be stored in each. So their number grows slowly. */
     private static final int ATTEMPTS_PER_EXTRA_SLOT = 2;
 
@@ -40,7 +42,7 @@ final class Sequence implements Appender {
     }
 
     /** Reads and applies slots, until the store says that the next one is free. */
-    private void catchUp() {
+    void catchUp() {
         int found = 0;
         boolean hasFoundFreeSlot = false;
         while (!hasFoundFreeSlot) {
@@ -57,7 +59,7 @@ final class Sequence implements Appender {
      * round trip, so overtaking it needs more than one at a time.
      */
     // tag::store[]
-    private void store(Claim claim) {
+    void store(Claim claim) {
         long firstUntried = nextSlot;
         boolean hasWon = false;
         for (int attempt = 1; !hasWon; attempt++) {
@@ -65,8 +67,10 @@ final class Sequence implements Appender {
                 catchUp();
             }
             int count = Math.ceilDiv(attempt, ATTEMPTS_PER_EXTRA_SLOT); // 1, 1, 2, 2, 3, ...
-            long first = Math.max(firstUntried, nextSlot); // A slot that was tried or applied is taken.
-            List<Boolean> wins = Parallel.map(node, range(first, first + count), slot -> cache.tryClaim(slot, claim));
+            // A slot that was tried or applied is taken.
+            long first = Math.max(firstUntried, nextSlot);
+            List<Long> slots = range(first, first + count);
+            List<Boolean> wins = Parallel.map(node, slots, slot -> cache.tryClaim(slot, claim));
             hasWon = wins.contains(true);
             firstUntried = first + count;
         }

@@ -4,7 +4,8 @@
 //SOURCES ../../shared/kv/*.java
 //SOURCES ../log/LogServer.java
 //SOURCES ../log/Sequence.java
-//SOURCES ../log/Rounds.java
+//SOURCES parts/PlainSequence.java
+//SOURCES parts/PlainRounds.java
 //MAIN AnnouncingNode
 
 // idea: Rounds, with announced slots instead of a writer
@@ -20,8 +21,8 @@ import node.*;
 final class AnnouncingNode extends LogServer {
     record Claimed(long slot, Claim claim) implements Notice {}
 
-    private final Sequence sequence = new Sequence(this, cache, logs::apply);
-    private final Rounds rounds = Rounds.lingering(this, this::appendAndAnnounce);
+    private final Sequence sequence = new PlainSequence(this, cache, logs::apply);
+    private final Appender rounds = new PlainRounds(this, this::appendAndAnnounce);
 
     AnnouncingNode() {
         on(Claimed.class, notice -> sequence.learn(notice.slot(), List.of(notice.claim())));

@@ -4,7 +4,8 @@
 //SOURCES ../../shared/kv/*.java
 //SOURCES ../log/LogServer.java
 //SOURCES ../log/Sequence.java
-//SOURCES ../log/Rounds.java
+//SOURCES parts/PlainSequence.java
+//SOURCES parts/PlainRounds.java
 //MAIN RoundsNode
 
 // idea: One sequence, with requests that share a round
@@ -12,9 +13,9 @@
 // passes: 5c --time-limit 5
 
 /** Requests that arrive within a few milliseconds share one claim, or one catch-up if none of them writes. */
-final class RoundsNode extends LogServer {
-    private final Sequence sequence = new Sequence(this, cache, logs::apply);
-    private final Rounds rounds = Rounds.lingering(this, sequence);
+class RoundsNode extends LogServer {
+    final Sequence sequence = new PlainSequence(this, cache, logs::apply);
+    private final Appender rounds = new PlainRounds(this, sequence);
 
     @Override
     Appender appender() {

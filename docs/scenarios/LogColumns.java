@@ -31,7 +31,17 @@ final class LogColumns {
     private static final String CONTENTION =
             "--key-count 1 --concurrency 16 --max-writes-per-key 200 --latency 5 --time-limit 3";
 
-    private static final List<String> WRITERS = List.of("variants/5c-rounds", "variants/5c-announced", "5c");
+    private static final List<String> READERS = List.of(
+            "5b",
+            "variants/5c-cached",
+            "variants/5c-batched",
+            "variants/5c-prefetch",
+            "variants/5c-one-sequence",
+            "variants/5c-rounds",
+            "5c",
+            "variants/5c-no-prefetch",
+            "variants/5c-single-reads");
+    private static final List<String> WRITERS = List.of("variants/5c-rounds", "variants/5c-fixed-writer", "5c");
     private static final List<String> OWNERS = List.of("variants/5c-single-owner", "variants/5c-owners");
 
     private static final int LOGS = 100;
@@ -95,7 +105,6 @@ final class LogColumns {
     }
 
     static Experiments withABacklogOrANodeDown() throws SourceProblem {
-        List<String> slowerReaders = List.of("5c", "variants/5c-no-prefetch", "variants/5c-single-reads");
         var crowd = new VariedRun("5c", "--node-count 9 --latency 5 --time-limit 5", SEEDS);
         var manyKeys = new VariedRun("5c", "--node-count 5 --time-limit 2", 10);
         var hotKey = new VariedRun("5c", "--node-count 5 --time-limit 2 --key-count 1 --max-writes-per-key 2000", 40);
@@ -111,7 +120,7 @@ final class LogColumns {
                 "contended-ops",
                 contention.measure(Figure.OPS, "with 16 clients on one log", List.of("5c", "variants/5c-owners")));
         figures.put("lost", lostLogs());
-        figures.put("backlog", waits("wait of a consumer with a backlog", slowerReaders, LogColumns::backlogWait));
+        figures.put("backlog", waits("wait of a consumer with a backlog", READERS, LogColumns::backlogWait));
         figures.put("restart", restart("5c"));
         return new Experiments(Experiments.VERSION, figures, Map.of(), Map.of("down", LogOutage.observe()));
     }
@@ -141,7 +150,13 @@ final class LogColumns {
         IntStream.range(0, BACKLOG).forEach(msg -> cluster.client("n0").call(new Send(KEY, msg)));
     }
 
-    /** Sends large messages through n1, which thereby catches up, and evicts the backlog from its cache. */
+    /** Lets n1 apply the sequence, if its design has one. At one slot per round trip, no client would wait that long. */
+    private static void letN1CatchUp(Cluster<Node> cluster) {
+        cluster.client("n1").send(new Poll(Map.of("large", 0L)));
+        cluster.runFor(Duration.ofSeconds(15));
+    }
+
+    /** Sends large messages through n1, which evict the backlog from its cache. */
     private static void evictBacklog(Cluster<Node> cluster) {
         record Send(String key, String msg) implements Request<SendOk> {}
         var large = new Send("large", "x".repeat(100_000));
@@ -189,6 +204,7 @@ final class LogColumns {
     /** Returns how long a consumer on n1 waits in all for the backlog. */
     private static Duration backlogWait(Cluster<Node> cluster) {
         sendBacklog(cluster);
+        letN1CatchUp(cluster);
         evictBacklog(cluster);
         Duration wait = Duration.ZERO;
         long offset = 0;

@@ -139,6 +139,7 @@ public final class Course {
                                     "Efficiency",
                                     "Keep the same logs with as few messages as possible.",
                                     "cache only what cannot change"),
+                            sequel("5c-writer", "One writer", "one node claims the slots for all"),
                             sequel("5c-owners", "Owners", "one owner per key"),
                             concept("time-and-clocks", "Time and clocks", "order events without a shared clock"),
                             sequel("5c-watermark", "The watermark", "Lamport offsets and a stable prefix"),

@@ -28,7 +28,7 @@ class LaddersTest {
     private static final int MAX_CHANGED_LINES = 20;
 
     /** The steps that replace a node's data structures with the solution's, by the files of baseline and step. */
-    private static final Set<List<String>> RESTRUCTURINGS = Set.of(List.of("5c-cached.java", "5c-one-sequence.java"));
+    private static final Set<List<String>> RESTRUCTURINGS = Set.of(List.of("5c-prefetch.java", "5c-one-sequence.java"));
 
     static List<Course.Entry> chapters() {
         return Course.written(ROOT).stream()
@@ -94,9 +94,22 @@ class LaddersTest {
         return design.path().getFileName().toString();
     }
 
-    /** Whether the step has no algorithm of its own, but only connects some of the solution's parts. */
+    /** Whether the step has no algorithm of its own, but only connects the solution's parts, or simpler forms of them. */
     private static boolean wiresPartsOf(DesignFile solution, DesignFile step) throws IOException {
-        return solution.needs().containsAll(step.needs()) && code(step).size() <= MAX_CHANGED_LINES;
+        for (DesignFile part : step.needs()) {
+            if (!solution.needs().contains(part) && !simplifiesAPartOf(solution, part)) {
+                return false;
+            }
+        }
+        return code(step).size() <= MAX_CHANGED_LINES;
+    }
+
+    private static boolean simplifiesAPartOf(DesignFile solution, DesignFile part) throws IOException {
+        String text = part.text();
+        boolean extendsAPart = solution.needs().stream()
+                .anyMatch(original ->
+                        text.contains(" extends " + fileName(original).replace(".java", " {")));
+        return extendsAPart && overrides(part).size() <= MAX_OVERRIDES;
     }
 
     private static Set<String> overrides(DesignFile design) throws IOException {

@@ -42,7 +42,7 @@ class ChapterTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5c.html, on nine nodes", "5c-owners.html, with one key"})
+    @CsvSource({"5c-writer.html, on nine nodes", "5c-owners.html, with one key"})
     void aPhoneShowsTheFigureThatAFindingRestsOn(String file, String column, Page page) {
         page.navigate(visitor.address(file));
         assertTrue(page.locator("tr:has(.key) [data-column*='" + column + "']").isVisible(), "hides it");

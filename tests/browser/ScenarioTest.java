@@ -34,7 +34,7 @@ class ScenarioTest {
             "3d",
             "3e",
             "4",
-            "5c",
+            "5c-writer",
             "5c-owners",
             "5c-watermark",
             "6b",
@@ -149,7 +149,7 @@ class ScenarioTest {
 
     @Test
     void theScenarioOf5cShowsTheSlotsMessagesAndTheWriter(Page page) {
-        page.navigate(visitor.address("5c.html"));
+        page.navigate(visitor.address("5c-writer.html"));
         Locator writer = player(page).locator(".server:has-text('writer') .server-name");
         Locator store = player(page).locator(".slot-table tr:has-text('lin-kv') .entry");
         Locator cacheOfN1 = player(page).locator(".slot-table tr:has-text('n1') .entry");

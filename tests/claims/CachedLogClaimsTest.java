@@ -11,9 +11,10 @@ import node.Node;
 import sim.Cluster;
 import sim.SentMessage;
 
-/** What chapter 5c says about its caches, and the lines that the solution needs. */
+/** What chapter 5c and "One writer" say about caches, and the lines that the solution needs. */
 final class CachedLogClaimsTest extends LogExperiments {
     private static final String PAGE = "challenges/5c.adoc";
+    private static final String WRITER_PAGE = "challenges/5c-writer.adoc";
     private static final String SOLUTION = "challenges/5c.java";
     private static final String STARTER = "challenges/exercises/5c-log.java";
     private static final Duration A_MOMENT = Duration.ofMillis(100);
@@ -38,7 +39,7 @@ final class CachedLogClaimsTest extends LogExperiments {
         return poll(cluster, "n1", 1);
     }
 
-    @Claim(page = PAGE, says = "its poll would miss an acknowledged message")
+    @Claim(page = WRITER_PAGE, says = "its poll would miss an acknowledged message")
     void theWriterMustCatchUpToo() throws Exception {
         var trusting = copyOf(SOLUTION).replacing("writes.isEmpty()) {\n            catchUp();", "writes.isEmpty()) {");
         assertEquals(List.of(7L), pollAtAReplacedWriter(start(2, trusting)));
@@ -56,7 +57,7 @@ final class CachedLogClaimsTest extends LogExperiments {
     void aLaterPollOpensANewRound() throws Exception {
         var joinsLate = copyOf("challenges/variants/5c-rounds.java")
                 .replacing("open = null;", "")
-                .replacing("open == null ||", "open == null || open.isDone ||");
+                .replacing("open == null)", "open == null || open.isDone)");
         assertEquals(List.of(), pollDuringASlowRead(start(2, joinsLate)));
         assertEquals(List.of(7L), pollDuringASlowRead(start(2, "5c-rounds")));
     }
@@ -69,10 +70,11 @@ final class CachedLogClaimsTest extends LogExperiments {
         return poll(cluster, "n1", 0);
     }
 
-    @Claim(page = PAGE, says = "n0 would _starve_ it")
+    @Claim(page = WRITER_PAGE, says = "n0 would _starve_ it")
     void withoutWideClaimsANodeStarves() throws Exception {
         var narrow = copyOf(SOLUTION).replacingAll("EXTRA_SLOT = \\w+", "EXTRA_SLOT = 1_000_000");
         assertFalse(servesBesideABusyNode(start(2, narrow)));
+        assertFalse(servesBesideABusyNode(start(2, "5c-rounds")));
         assertTrue(servesBesideABusyNode(start(2, "5c")));
     }
 
@@ -87,7 +89,7 @@ final class CachedLogClaimsTest extends LogExperiments {
         return reply.isDone();
     }
 
-    @Claim(page = PAGE, says = "A hand-over that timed out may have been stored all the same")
+    @Claim(page = WRITER_PAGE, says = "A hand-over that timed out may have been stored all the same")
     void onlyTheIdAppendsARepeatedHandOverOnce() {
         assertEquals(List.of(7L, 7L), logAfterALostReply(start(2, "5c-no-ids")));
         assertEquals(List.of(7L), logAfterALostReply(start(2, "5c")));
@@ -103,13 +105,14 @@ final class CachedLogClaimsTest extends LogExperiments {
     }
 
     /** n1 loses slots 0 and 1, and then claims 2 and 3 at once. */
-    @Claim(page = PAGE, says = "The next claim takes slot 5, and the nodes then apply slot 6 like any other")
+    @Claim(page = WRITER_PAGE, says = "The next claim takes slot 5, and the nodes then apply slot 6 like any other")
     void aSlotBeyondAFreeOneWaitsForIt() {
-        var cluster = start(2, "5c-one-sequence");
+        var cluster = start(2, "5c");
+        cluster.network().isolate("n0");
         sendMany(cluster, "n0", 2);
         var loss = cluster.network().drop(sent -> ofType("cas").test(sent) && isFor("slot 2", sent));
         var reply = cluster.client("n1").send(new Send(KEY, 9));
-        cluster.runFor(A_MOMENT.multipliedBy(5));
+        cluster.runFor(Duration.ofSeconds(3)); // Long enough for n1 to become a writer too.
         assertFalse(reply.isDone());
         cluster.crash("n1");
         loss.cancel();
@@ -123,7 +126,7 @@ final class CachedLogClaimsTest extends LogExperiments {
         return sent.message().body().get("key").asString().equals(key);
     }
 
-    @Claim(page = PAGE, says = "so a caller that keeps up need not read the store")
+    @Claim(page = WRITER_PAGE, says = "a peer that keeps up need not read the store")
     void onlyTheWriterCallsTheStore() {
         var cluster = start(2, "5c");
         send(cluster, "n0", 7);
@@ -136,7 +139,44 @@ final class CachedLogClaimsTest extends LogExperiments {
                 calls.stream().map(sent -> sent.src() + " " + sent.type()).toList());
     }
 
-    @Claim(page = PAGE, says = "If it cannot reach the store at all, but replies to pings, every node waits for it")
+    @Claim(page = WRITER_PAGE, says = "so it gives 20 the offset 0, where n0 gives it 1")
+    void theWritersStarterSkipsASlot() throws Exception {
+        assertEquals(0, offsetOfASendAtN1(start(2, copyOf("challenges/exercises/5c-writer-log.java"))));
+        assertEquals(1, offsetOfASendAtN1(start(2, "5c-fixed-writer")));
+    }
+
+    private static long offsetOfASendAtN1(Cluster<Node> cluster) {
+        send(cluster, "n0", 10);
+        return send(cluster, "n1", 20);
+    }
+
+    @Claim(page = WRITER_PAGE, says = "If n0 crashes, every node now waits for it")
+    void onlyTheSolutionReplacesItsWriter() {
+        var fixed = start(2, "5c-fixed-writer");
+        fixed.crash("n0");
+        assertFalse(failedSend(fixed, "n1").isDefinite());
+
+        var solution = start(2, "5c");
+        solution.crash("n0");
+        assertEquals(0, send(solution, "n1", 30));
+    }
+
+    @Claim(page = PAGE, says = "reads slots 0 to 4 one by one, and only then 5 to 9 at once")
+    void onlyALongPollReadsInBatches() {
+        assertEquals(4, readsOfAPoll(3));
+        assertEquals(10, readsOfAPoll(6));
+    }
+
+    private int readsOfAPoll(int messages) {
+        var cluster = start(2, "5c-batched");
+        sendMany(cluster, "n0", messages);
+        return sentDuring(cluster, LogExperiments::isToStore, () -> poll(cluster, "n1", 0))
+                .size();
+    }
+
+    @Claim(
+            page = WRITER_PAGE,
+            says = "If it cannot reach the store at all, but replies to pings, every node waits for it")
     void aWriterWithoutTheStoreStopsTheCluster() {
         var cluster = start(2, "5c");
         cluster.network().drop(sent -> isToStore(sent) && sent.src().equals("n0"));
