@@ -11,7 +11,6 @@ import bench.run.Proof;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
-import kv.Kv;
 import node.Mutex;
 import node.Node;
 import node.Request;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import testing.Runs;
 
-/** A crowd of clients excuses a timeout only while the nodes are working. */
+/** A crowd of clients excuses a timeout only if the node finishes the request in the end. */
 class AbandonedRequestsTest {
     private static final String BURST = "--concurrency 8n --rate 1000 --time-limit 0.02 ";
 
@@ -33,13 +32,13 @@ class AbandonedRequestsTest {
 
     private record PingOk() {}
 
-    /** Sends heartbeats. On n1, requests take turns to do the given work, which gets the number of the request. */
+    /** Sends heartbeats that always differ. On n1, requests take turns to do the given work, which gets their number. */
     private static final class EchoNode extends Node {
         private final Mutex turn = new Mutex(this);
         private int requests;
 
         EchoNode(ObjIntConsumer<Node> work) {
-            every(Duration.ofMillis(100), () -> rpc(peers().getFirst(), new Ping(0)));
+            every(Duration.ofMillis(100), () -> rpc(peers().getFirst(), new Ping(random().nextInt())));
             on(Ping.class, _ -> new PingOk());
             on(Echo.class, request -> {
                 requests++;
@@ -80,7 +79,35 @@ class AbandonedRequestsTest {
         Anomaly found = proven(AbandonedRequestsTest::blockTheThird, BURST + "--faults contention --time-limit 1")
                 .getFirst();
 
-        assertContains(found.text(), "got no reply from n1 in time, although the nodes had fallen idle");
+        assertContains(
+                found.text(), "still had no reply from n1 after 15 s, which neither a fault nor the load explains");
+    }
+
+    @Test
+    void endlessRetriesDoNotHideIt() {
+        ObjIntConsumer<Node> retries = (node, number) -> {
+            for (int attempt = 1; number == 3; attempt++) {
+                node.rpc("n0", new Ping(attempt));
+            }
+        };
+
+        assertEquals(1, proven(retries, BURST + "--latency 100").size());
+    }
+
+    @Test
+    void aQueueThatOutlastsTheQuietSecondsIsOnlySlow() {
+        assertEquals(List.of(), proven((node, _) -> node.sleep(Duration.ofSeconds(7)), BURST));
+    }
+
+    @Test
+    void aHandlerMayTakeARoundTripForEachEarlierOperation() {
+        ObjIntConsumer<Node> pings = (node, number) -> {
+            for (int ping = 1; number == 200 && ping <= 300; ping++) {
+                node.rpc("n0", new Ping(ping));
+            }
+        };
+
+        assertEquals(List.of(), proven(pings, "--concurrency 8n --rate 500 --time-limit 2 --latency 100"));
     }
 
     @Test
@@ -110,22 +137,6 @@ class AbandonedRequestsTest {
         };
 
         assertEquals(List.of(), proven(pings, "--concurrency 4n --rate 100 --time-limit 30 --latency 50"));
-    }
-
-    @Test
-    void refreshingTheViewOfAStoreIsNoWork() {
-        ObjIntConsumer<Node> refreshAndBlock = (node, number) -> {
-            var scratch = new Kv<>(node, Kv.SEQ, Long.class);
-            node.go(() -> {
-                while (number == 1) {
-                    scratch.write("scratch", node.random().nextLong());
-                    node.sleep(Duration.ofMillis(500));
-                }
-            });
-            blockTheThird(node, number);
-        };
-
-        assertEquals(1, proven(refreshAndBlock, BURST).size());
     }
 
     @Test

@@ -87,11 +87,20 @@ class LivenessTest {
     }
 
     @Test
-    void warnsOfASingleMissingReplyOnlyAtLowLatency() {
+    void warnsOfASingleMissingReply() {
         String text =
                 unresponsive(run(() -> blockingFrom(4, 4), "")).orElseThrow().text();
         assertTrue(text.matches("1 of \\d+ echo operations at n1 timed out while no fault was active; .*"), text);
-        assertEquals(Optional.empty(), unresponsive(run(() -> blockingFrom(4, 4), "--latency 100")));
+        assertTrue(unresponsive(run(() -> blockingFrom(4, 4), "--latency 100")).isPresent());
+    }
+
+    @Test
+    void warnsOfASingleLateReplyOnlyAtLowLatency() {
+        Supplier<Node> nodes =
+                () -> new EchoNode((node, number) -> node.sleep(Duration.ofSeconds(number == 4 ? 6 : 0)));
+
+        assertTrue(unresponsive(run(nodes, "")).isPresent());
+        assertEquals(Optional.empty(), unresponsive(run(nodes, "--latency 100")));
     }
 
     @Test

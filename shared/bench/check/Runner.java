@@ -26,7 +26,7 @@ public interface Runner {
         return this;
     }
 
-    /** Makes a run again that load has left undecided, with a final wait that makes up for any load. */
+    /** Makes a run again whose failure load may explain, with a final wait that makes up for any load. */
     default Optional<Outcome> repeat(Trial trial, long seed, boolean inspectsNode) {
         return run(trial, seed, inspectsNode);
     }

@@ -162,13 +162,33 @@ record SeedRun(CheckRequest request, Batch batch, Turn turn, boolean reportsSour
         Outcome outcome = request.isSimulated() || run.phase() != Phase.SMALL_RUNS
                 ? run.outcome()
                 : withoutDeadlines(run.outcome());
-        Run proven = run.with(Ruling.on(outcome, proof));
+        Run proven = run.with(provenIn(run.with(outcome), proof));
         return proven.isUndecided() ? proven : proven.with(proven.outcome().withoutRemarks());
+    }
+
+    /** Overloaded nodes may still have a backlog, so a value is missing only if more time does not help. */
+    private Outcome provenIn(Run run, Proof proof) {
+        Outcome proven = Ruling.on(run.outcome(), proof);
+        if (proof != Proof.OVERLOAD || proven.anomalies().stream().noneMatch(SeedRun::mayBeBacklog)) {
+            return proven;
+        }
+        boolean isConfirmed = request.subject().runner().repeat(run.trial(), run.seed(), false).stream()
+                .flatMap(repeat -> repeat.anomalies().stream())
+                .anyMatch(SeedRun::mayBeBacklog);
+        return proven.withOnly(proven.anomalies().stream()
+                .filter(anomaly -> isConfirmed || !mayBeBacklog(anomaly))
+                .toList());
+    }
+
+    private static boolean mayBeBacklog(Anomaly anomaly) {
+        return anomaly.severity() == Anomaly.Severity.FAILS
+                && Proof.OVERLOAD.proves(anomaly)
+                && (AnomalyTrait.UNFINISHED.appliesTo(anomaly.type()) || AnomalyTrait.UNREAD.appliesTo(anomaly.type()));
     }
 
     /** A replay fails only for what its run failed in the check. Whatever else it shows leaves it vacuous. */
     private Run asReplay(Run run, Proof proof) {
-        Outcome proven = Ruling.on(run.outcome(), proof);
+        Outcome proven = provenIn(run, proof);
         if (!run.failed() || proven.verdict() == Verdict.FAIL) {
             return run.with(proven);
         }

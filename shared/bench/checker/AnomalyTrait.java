@@ -26,7 +26,7 @@ public enum AnomalyTrait {
     LATE,
     /** The nodes had not finished their work when the judge looked. A busy machine can cause that, as can a race. */
     UNFINISHED,
-    /** No read showed a value. An overloaded node can cause that, if the final reads time out. */
+    /** A value is missing from the reads. That proves a loss only if some client finished its final reads. */
     UNREAD,
     /** The checker could not judge a rule. A stage's check is then vacuous, and no task may allow it. */
     UNDECIDED;
@@ -35,12 +35,12 @@ public enum AnomalyTrait {
     private static final Map<String, List<AnomalyTrait>> BY_ANOMALY = Map.ofEntries(
             entry("diverged", List.of(UNFINISHED)),
             entry("unanswered", List.of(ABOUT_PROGRESS, NOT_ABOUT_VALUES, STALL, LATE)),
-            entry("lost", List.of(UNFINISHED)),
+            entry("lost", List.of(UNFINISHED, UNREAD)),
             entry("never-read", List.of(NEEDS_FULL_RUN, NOT_ABOUT_VALUES, LATE)),
             entry("too slow", List.of(LATE)),
             entry("wrong final read", List.of(UNFINISHED)),
             entry("lost-write", List.of(UNREAD)),
-            entry("unseen", List.of(UNFINISHED)),
+            entry("unseen", List.of(UNFINISHED, UNREAD)),
             entry("only-empty-polls", List.of(NEEDS_FULL_RUN, UNFINISHED)),
             entry("committed-offset-unseen", List.of(UNFINISHED)),
             entry("forgotten-write", List.of(UNFINISHED)),

@@ -41,16 +41,11 @@ public interface Symptom {
     /** A majority did not serve while the other nodes were out, and failed its operations with this error. */
     record NoFailover(int errorCode) implements Symptom {}
 
-    /** A client waited in vain although the nodes had fallen idle, so its reply was not merely slow. */
+    /** A request was still unanswered long after the nodes had last finished one, so it was not merely slow. */
     record Abandoned() implements Symptom {}
 
-    /** The nodes were still working when the judge looked, so they might have finished later. */
-    record Backlog() implements Symptom {
-        @Override
-        public boolean identifiesFailure() {
-            return false;
-        }
-    }
+    /** No client finished its final reads, so the run cannot show whether a value is lost. */
+    record UnfinishedReads() implements Symptom {}
 
     /** A node replied to a client that had given up waiting. */
     record LateReply(String node) implements Symptom {

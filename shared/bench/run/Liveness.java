@@ -10,17 +10,18 @@ import bench.workload.Options;
 import bench.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import node.RpcError;
 import sim.engine.Engine;
-import sim.engine.VirtualTime;
+import sim.engine.UnansweredRequests;
 import sim.fault.FaultSchedule;
 
 /**
@@ -29,8 +30,8 @@ import sim.fault.FaultSchedule;
  * <p>Availability cannot show this. A blocked client waits five seconds, so a deadlocked node fails only a few
  * operations while the other nodes complete thousands.
  *
- * <p>Load and latency can explain a timeout only while the nodes are working. In a simulation, a timeout of an
- * {@linkplain sim.engine.Activity idle} cluster therefore counts at any load.
+ * <p>Load and latency can explain a late reply, but not one that never comes. So a simulation follows a request beyond
+ * its timeout. If it is still unanswered once the nodes have stopped finishing requests, it counts at any load.
  */
 public final class Liveness {
     /** The name of the anomaly. */
@@ -58,15 +59,15 @@ public final class Liveness {
      */
     record Attempt(String client, String node, Op<?> invocation, long startNanos) {}
 
+    /** A request that timed out, although no fault lost or stopped anything. */
+    private record Overdue(Attempt attempt, UnansweredRequests.Id request, long timeoutNanos) {}
+
     private record Key(String node, String operation) {}
 
     /** The operations of one type at one node. */
     private static final class Tally {
         /** The invocations that timed out with no fault to blame. */
         private final List<Op<?>> timeouts = new ArrayList<>();
-
-        /** The invocations that timed out when the nodes had fallen idle. */
-        private final List<Op<?>> abandoned = new ArrayList<>();
 
         private long total;
         private long waitedNanos;
@@ -86,8 +87,10 @@ public final class Liveness {
     private final double latencyMillis;
     private final Duration minWait;
     private final Map<Key, Tally> tallies = new LinkedHashMap<>();
+    private final List<Overdue> overdue = new ArrayList<>();
     private final Refusals refusals;
     private final Failover failover;
+    private Optional<Anomaly> abandoned = Optional.empty();
     private boolean keptNodesUntilFinalPhase;
 
     /** @param timeoutFactor how many times as long as usual the clients wait */
@@ -108,9 +111,7 @@ public final class Liveness {
     /** An operation may consist of several requests. Its error is that of the last one. */
     void failed(Attempt attempt, RpcError error, boolean isExpectedRefusal) {
         String node = attempt.node();
-        boolean isExcused = Stream.of(Administrator.LEAVING, Administrator.EXCUSED)
-                .anyMatch(label -> !engine.labels().get(node, label).isEmpty());
-        if (isExcused || engine.isRetired(node)) {
+        if (isExcused(node)) {
             engine.clients().takeRequestTypes(attempt.client());
             return;
         }
@@ -127,6 +128,12 @@ public final class Liveness {
         }
     }
 
+    private boolean isExcused(String node) {
+        return engine.isRetired(node)
+                || Stream.of(Administrator.LEAVING, Administrator.EXCUSED)
+                        .anyMatch(label -> !engine.labels().get(node, label).isEmpty());
+    }
+
     private void recordTiming(Attempt attempt, boolean timedOut) {
         Op<?> invocation = attempt.invocation();
         Tally tally = tallies.computeIfAbsent(new Key(attempt.node(), invocation.f()), _ -> new Tally());
@@ -140,15 +147,54 @@ public final class Liveness {
             tally.timeouts.add(invocation);
             tally.waitedNanos += engine.loop().nanoTime() - attempt.startNanos();
         }
-        if (isIdle() && !engine.faults().log().wasInterruptedSince(calmSinceNanos)) {
-            tally.abandoned.add(invocation);
+        if (latencyMillis < HIGH_LATENCY_MILLIS && !engine.faults().log().wasInterruptedSince(calmSinceNanos)) {
+            engine.clients()
+                    .awaitedRequest(attempt.client(), attempt.node())
+                    .ifPresent(request -> overdue.add(
+                            new Overdue(attempt, request, engine.loop().nanoTime())));
         }
     }
 
-    /** A silent process may be computing, or waiting for a busy machine. */
-    private boolean isIdle() {
-        return engine.loop() instanceof VirtualTime
-                && engine.network().activity().isIdle();
+    /**
+     * Tells slow nodes from stuck ones, while no client sends anything. It waits for the overdue requests for as long
+     * as the nodes keep finishing some request. Those that remain are abandoned.
+     */
+    void awaitOverdueRequests(Consumer<Duration> sleep) {
+        UnansweredRequests unanswered = engine.clients().unanswered();
+        while (abandoned.isEmpty()) {
+            // A type of operation that never gets a reply is another anomaly.
+            overdue.removeIf(each -> !unanswered.contains(each.request())
+                    || isExcused(each.attempt().node())
+                    || !gotAnyReply(each.attempt().invocation().f()));
+            if (overdue.isEmpty()) {
+                return;
+            }
+            long sinceNanos =
+                    Math.max(unanswered.lastProgressNanos(), overdue.getLast().timeoutNanos());
+            if (engine.loop().nanoTime() - sinceNanos < patience().toNanos()) {
+                sleep.accept(Duration.ofSeconds(1));
+            } else {
+                abandoned = Optional.of(asAbandoned(overdue.getFirst().attempt()));
+            }
+        }
+    }
+
+    /** A single request may take a round trip for each operation before it, as a poll that reads every message does. */
+    private Duration patience() {
+        long operations =
+                tallies.values().stream().mapToLong(tally -> tally.total).sum();
+        Duration roundTrips = Duration.ofMillis(Math.round(operations * 2 * latencyMillis));
+        return Collections.max(List.of(WorkloadRun.QUIET_PERIOD, roundTrips));
+    }
+
+    private Anomaly asAbandoned(Attempt first) {
+        Op<?> invocation = first.invocation();
+        long seconds =
+                Duration.ofNanos(engine.loop().nanoTime() - first.startNanos()).toSeconds();
+        String text = "the " + invocation.f() + " that began at " + invocation.when() + " still had no reply from "
+                + first.node() + " after " + seconds + " s, which neither a fault nor the load explains";
+        return new Anomaly(UNRESPONSIVE, overdue.size(), text, Anomaly.Severity.WARNS, Evidence.of(invocation))
+                .with(new Symptom.Abandoned());
     }
 
     /**
@@ -160,7 +206,7 @@ public final class Liveness {
         if (latencyMillis >= HIGH_LATENCY_MILLIS) {
             return List.of();
         }
-        Optional<Anomaly> timeouts = unresponsive(reported).or(this::abandoned);
+        Optional<Anomaly> timeouts = unresponsive(reported).or(() -> abandoned);
         return Stream.concat(timeouts.stream(), refusals.anomaly(reported).stream())
                 .toList();
     }
@@ -208,30 +254,12 @@ public final class Liveness {
         Tally first = unresponsive.getFirst().getValue();
         String text = describe(unresponsive.getFirst().getKey(), first);
         var anomaly = new Anomaly(UNRESPONSIVE, count, text, Anomaly.Severity.WARNS, Evidence.of(first.firstTimeout()));
-        return Optional.of(
-                first.abandoned.isEmpty() ? abandoned().orElse(anomaly) : anomaly.with(new Symptom.Abandoned()));
-    }
-
-    /** Names the first abandoned operation. A type of operation that never gets a reply is another anomaly. */
-    private Optional<Anomaly> abandoned() {
-        var nodeByInvocation = new TreeMap<Op<?>, String>(Comparator.comparingInt(Op::index));
-        tallies.forEach((key, tally) -> {
-            if (gotAnyReply(key.operation())) {
-                tally.abandoned.forEach(invocation -> nodeByInvocation.put(invocation, key.node()));
-            }
-        });
-        return Optional.ofNullable(nodeByInvocation.firstEntry()).map(first -> {
-            Op<?> invocation = first.getKey();
-            String text = "the " + invocation.f() + " that began at " + invocation.when() + " got no reply from "
-                    + first.getValue() + " in time, although the nodes had fallen idle";
-            return new Anomaly(
-                            UNRESPONSIVE,
-                            nodeByInvocation.size(),
-                            text,
-                            Anomaly.Severity.WARNS,
-                            Evidence.of(invocation))
-                    .with(new Symptom.Abandoned());
-        });
+        if (abandoned.isEmpty()) {
+            return Optional.of(anomaly);
+        }
+        boolean isAbandoned = overdue.stream()
+                .anyMatch(each -> first.timeouts.contains(each.attempt().invocation()));
+        return isAbandoned ? Optional.of(anomaly.with(new Symptom.Abandoned())) : abandoned;
     }
 
     private boolean gotAnyReply(String operation) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import node.RpcError;
 import sim.engine.Engine;
 import sim.engine.Traffic;
 import sim.engine.Warning;
@@ -35,6 +36,7 @@ public final class Opinions {
     private static final double SHORT_HOP_MILLIS = 5;
 
     private static final String NO_SUCCESS = "no operation succeeded";
+    private static final String UNFINISHED_READS = "no client could finish its final reads";
     private static final String NEVER_READ = "never-read";
     private static final String FALSE_ERROR = "false error";
     private static final String FORBIDDEN_SERVICE = "forbidden service";
@@ -147,16 +149,32 @@ public final class Opinions {
                 ? run.workload().checker(trial.options())
                 : run.workload().checker(trial.options(), faults);
         Findings found = checker.check(history);
-        if (trial.task().isEmpty()) {
-            return found;
-        }
+        List<Anomaly> anomalies = trial.task().isEmpty()
+                ? found.anomalies()
+                : Audit.of(run.workload()).check(history, found.anomalies());
         return new Findings(
-                Audit.of(run.workload()).check(history, found.anomalies()),
+                withoutUnprovenLosses(anomalies, run),
                 found.vacuous(),
                 found.stableLatencyMillis(),
                 found.worstLagMillis(),
                 found.phenomena(),
                 found.undecided());
+    }
+
+    /** If no client finished its final reads, a value that none returned may still be there. The reads fail instead. */
+    private static List<Anomaly> withoutUnprovenLosses(List<Anomaly> found, WorkloadRun<?> run) {
+        var proven = new ArrayList<>(found);
+        boolean hasLosses = proven.removeIf(anomaly -> AnomalyTrait.UNREAD.appliesTo(anomaly.type()));
+        Optional<? extends Op<?>> unfinished = hasLosses ? run.unfinishedFinalRead() : Optional.empty();
+        if (unfinished.isEmpty()) {
+            return found;
+        }
+        Op<?> read = unfinished.get();
+        String name = read.isError(RpcError.TIMEOUT) ? Liveness.UNRESPONSIVE : NEVER_READ;
+        String text = UNFINISHED_READS + ": the last " + read.f() + " of " + Tally.at(read) + " got " + read.error();
+        proven.add(new Anomaly(name, 1, text, Anomaly.Severity.FAILS, Evidence.of(read))
+                .with(new Symptom.UnfinishedReads()));
+        return proven;
     }
 
     /** Returns a note for each warning about the engine's nodes. */
@@ -190,7 +208,7 @@ public final class Opinions {
         }
         boolean nodesWorked = anomalies.isEmpty() && !run.wasCutShort(); // Otherwise no progress is to be expected.
         if (!run.wasCutShort()) {
-            findings.anomalies().stream().map(this::withBacklog).forEach(anomalies::add);
+            anomalies.addAll(findings.anomalies());
         }
         if (run.endedOverBudget()) {
             anomalies.add(MessageBudget.anomaly(stats(Optional.empty()), trial.limits()));
@@ -229,13 +247,6 @@ public final class Opinions {
             noteMalformedReplies();
         }
         return new Opinion(findings, List.copyOf(anomalies), whyVacuous(), List.copyOf(remarks));
-    }
-
-    private Anomaly withBacklog(Anomaly found) {
-        boolean mayBeUnfinished =
-                (AnomalyTrait.UNFINISHED.appliesTo(found.type()) || AnomalyTrait.UNREAD.appliesTo(found.type()))
-                        && found.symptom().isEmpty();
-        return mayBeUnfinished && run.hadBacklog() ? found.with(new Symptom.Backlog()) : found;
     }
 
     /** A stronger model than the stage's adds its anomalies to the task's rules, and overrides any permission for them. */
@@ -332,10 +343,7 @@ public final class Opinions {
     private boolean onlyFollowsFromAnEmptyRun(Anomaly anomaly) {
         return anomaly.severity() == Anomaly.Severity.WARNS
                 && (traffic.neverArrived()
-                        || (isTrivial(findings)
-                                && findings.anomalies().stream()
-                                        .map(this::withBacklog)
-                                        .noneMatch(anomaly::equals)));
+                        || (isTrivial(findings) && !findings.anomalies().contains(anomaly)));
     }
 
     /** Whether the checker had too little to check, as opposed to too much. */
@@ -353,6 +361,9 @@ public final class Opinions {
                 .findFirst();
         if (unjudged.isPresent()) {
             return unjudged.get().text();
+        }
+        if (findings.anomalies().stream().anyMatch(anomaly -> anomaly.has(Symptom.UnfinishedReads.class))) {
+            return UNFINISHED_READS;
         }
         String reason = IdleFaults.reason(run.engine(), trial)
                 .orElse(traffic.neverArrived() ? "no message between nodes arrived" : findings.vacuous());

@@ -19,7 +19,7 @@ public enum Proof {
     /** As {@link #SAFETY}, but not that a reply was late, because a crowd of clients queues up at any node. */
     OVERLAP,
 
-    /** As {@link #OVERLAP}, but not that a value is missing while the nodes still have a backlog to work through. */
+    /** As {@link #OVERLAP}, but a value must also be missing in a repeat that gives the nodes time for any backlog. */
     OVERLOAD,
 
     /** That a type of request never succeeds, unless the run also violates safety, which the later runs show better. */
@@ -39,8 +39,8 @@ public enum Proof {
             case SHORT_RUN -> !AnomalyTrait.NEEDS_FULL_RUN.appliesTo(anomaly.type());
             case SAFETY ->
                 isAbandoned || SHORT_RUN.proves(anomaly) && !AnomalyTrait.ABOUT_PROGRESS.appliesTo(anomaly.type());
-            case OVERLAP -> isAbandoned || SAFETY.proves(anomaly) && !AnomalyTrait.LATE.appliesTo(anomaly.type());
-            case OVERLOAD -> OVERLAP.proves(anomaly) && !anomaly.has(Symptom.Backlog.class);
+            case OVERLAP, OVERLOAD ->
+                isAbandoned || SAFETY.proves(anomaly) && !AnomalyTrait.LATE.appliesTo(anomaly.type());
             case SERVICE ->
                 anomaly.type().equals(OperationCounts.NEVER_OK)
                         && found.stream().noneMatch(SAFETY::proves);

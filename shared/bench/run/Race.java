@@ -80,11 +80,20 @@ public record Race(long firstSeed, int simulated, int inRealTime, Proof proof, S
             new Race(213, 0, 3, CONTENTION + "--rate 50 --time-limit 10 --key-count 3 --max-txn-length 8 --nemesis="));
 
     /** A transaction reads a peer's write and overwrites it within one tick of a wall clock, as the key's last write. */
-    static final List<Race> REPLICATION = Stream.concat(
-                    TRANSACTIONS.stream(),
-                    Stream.of(new Race(
-                            216, 4, 1, "--rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis=")))
-            .toList();
+    private static final Race SAME_TICK =
+            new Race(216, 4, 1, "--rate 5000 --time-limit 0.3 --key-count 2 --max-writes-per-key 4 --nemesis=");
+
+    /** Clients read at one node while it receives long transactions, which a burst or a partition has piled up. */
+    private static final Race BACKLOG = new Race(
+            221,
+            2,
+            0,
+            Proof.OVERLOAD,
+            CONTENTION + "--concurrency 16n --rate 120 --time-limit 4 --key-count 2 --max-txn-length 24"
+                    + " --max-writes-per-key 5000 --nemesis=partition --nemesis-interval 0.7");
+
+    static final List<Race> REPLICATION =
+            Stream.concat(TRANSACTIONS.stream(), Stream.of(SAME_TICK, BACKLOG)).toList();
 
     private Race(long firstSeed, int simulated, int inRealTime, String options) {
         this(firstSeed, simulated, inRealTime, Proof.SAFETY, options);

@@ -6,6 +6,7 @@ import bench.source.Nodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import node.Loop;
@@ -32,6 +33,7 @@ public final class Simulation {
     private Recorder recorder = Recorder.NONE;
     private MessageBudget budget = MessageBudget.UNLIMITED;
     private Consumer<Loop> beforeStart = _ -> {};
+    private OptionalDouble waitFactor = OptionalDouble.empty();
 
     /**
      * @param nodes makes a node under test, once for each
@@ -60,6 +62,12 @@ public final class Simulation {
         return this;
     }
 
+    /** Makes the quiet period, and the time for the final operations, this many times as long. */
+    public Simulation withFinalWait(double factor) {
+        waitFactor = OptionalDouble.of(factor);
+        return this;
+    }
+
     /** Gives {@code listener} the run's loop, with which another thread can {@linkplain Loop#cancel cancel} it. */
     public Simulation beforeStart(Consumer<Loop> listener) {
         beforeStart = listener;
@@ -79,6 +87,7 @@ public final class Simulation {
         beforeStart.accept(engine.loop());
         var run = WorkloadRun.of(engine, trial);
         run.stayWithin(budget);
+        waitFactor.ifPresent(factor -> run.lengthenFinalWait(() -> factor));
         Engines.run(engine, () -> run.run(() -> run.runOperations(run.startFaults())));
         return Opinions.outcome(seed, run);
     }

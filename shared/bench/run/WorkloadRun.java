@@ -2,6 +2,7 @@ package bench.run;
 
 import bench.checker.Anomaly;
 import bench.history.History;
+import bench.history.Op;
 import bench.steps.StepJudge;
 import bench.steps.StepRule;
 import bench.steps.Violation;
@@ -9,6 +10,7 @@ import bench.workload.Options;
 import bench.workload.Workload;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +60,6 @@ final class WorkloadRun<A> {
     private Optional<DoubleSupplier> waitFactor = Optional.empty();
     private MessageBudget budget = MessageBudget.UNLIMITED;
     private Optional<Busiest> busiest = Optional.empty();
-    private boolean wasBusyAfterQuietPeriod;
     private boolean isComplete;
 
     private WorkloadRun(Engine engine, Workload<A> workload, Trial trial) {
@@ -141,14 +142,22 @@ final class WorkloadRun<A> {
         if (dispatcher.needsQuietPeriod()) {
             var growth = engine.network().measureGrowth(QUIET_PERIOD);
             waitQuietly();
-            wasBusyAfterQuietPeriod = !engine.network().activity().isIdle();
             remarks = growth.remark().stream().toList();
         }
+        awaitOverdueRequests(); // A final operation could wake one up.
         if (dispatcher.hasFinalPhase()) {
             dispatcher.finish(trial.script().flatMap(Script::lastReader), waitFactor.orElse(() -> 1));
+            awaitOverdueRequests();
         }
         engine.retryLoops().awaitSuspects(this::sleep);
         isComplete = true;
+    }
+
+    /** Maelstrom would not wait, and a search judges no timeouts. */
+    private void awaitOverdueRequests() {
+        if (trial.strictness() != Strictness.OFFICIAL && trial.schedule().isEmpty()) {
+            clients.liveness().awaitOverdueRequests(this::sleep);
+        }
     }
 
     /** On a slow network, a node whose batches were made tiny could not meet the deadlines for its recovery. */
@@ -300,11 +309,16 @@ final class WorkloadRun<A> {
                         || abandonedLoad());
     }
 
-    /** Whether the nodes were still working when the final operations began, or let one of those time out. */
-    boolean hadBacklog() {
+    /** Returns the failure with which the first client gave up its final reads, if all clients gave them up. */
+    Optional<Op<A>> unfinishedFinalRead() {
         History<A> history = history();
-        return wasBusyAfterQuietPeriod
-                || history.ops().stream().skip(history.finalPhase()).anyMatch(op -> op.isError(RpcError.TIMEOUT));
+        var lastByThread = new LinkedHashMap<Integer, Op<A>>();
+        for (Op<A> op :
+                history.ops().subList(history.finalPhase(), history.ops().size())) {
+            lastByThread.put(op.process() % trial.options().concurrency(), op);
+        }
+        boolean haveAllFailed = lastByThread.values().stream().allMatch(op -> op.error() != null);
+        return lastByThread.values().stream().filter(_ -> haveAllFailed).findFirst();
     }
 
     boolean isComplete() {

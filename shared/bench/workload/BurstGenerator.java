@@ -14,6 +14,7 @@ import sim.fault.Fault;
  *
  * <ul>
  *   <li>For counters and transactions, each run draws its own share of reads.
+ *   <li>With {@code --max-writes-per-key} of 5,000 or more, transactions come from {@link TxnBacklogs} instead.
  *   <li>With short logs, half of the clients poll one log while the others send to it. Then they all move on, so no
  *       later commit repairs a lost one. Sometimes they return to an old log.
  *   <li>With {@code --max-writes-per-key} of 100 or more, consumers fall behind and catch up, and a full page often

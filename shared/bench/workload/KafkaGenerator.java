@@ -116,6 +116,9 @@ final class KafkaGenerator implements Generator<KafkaAction> {
 
     @Override
     public void observe(Op<KafkaAction> op) {
+        if (op.type() == Op.Type.INFO && op.action() instanceof Poll && ending) {
+            finishes[op.process() % concurrency].awaited.clear(); // The thread's next client has no keys to poll.
+        }
         if (op.type() != Op.Type.OK) return;
         switch (op.action()) {
             case Send(var send) -> observe(sent, send.key(), send.offset());

@@ -34,6 +34,9 @@ public final class TxnRwRegisterWorkload extends TxnWorkload {
         if (!BurstGenerator.isAskedFor(options)) {
             return usual;
         }
+        if (options.maxWritesPerKey() >= TxnBacklogs.MIN_WRITES_PER_KEY) {
+            return new TxnBacklogs(usual, options, random);
+        }
         var mix = new SkewedMix<>(usual, txn -> txn.txn().stream().allMatch(MicroOp::isRead), random);
         return new BurstGenerator<>(mix, usual, options, random);
     }

@@ -2,6 +2,7 @@ package sim.engine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import node.Json;
 import node.Message;
 import node.Node;
@@ -53,8 +54,8 @@ final class ClientHost extends Host {
         return types;
     }
 
-    boolean isWaitingFor(String server) {
-        return correspondence.openRequestTo(server).isPresent();
+    Optional<Long> openRequestTo(String server) {
+        return correspondence.openRequestTo(server);
     }
 
     /** Ends the open request to {@code server} with an indefinite error, as a broken connection would. */

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import node.Json;
 import node.Message;
@@ -21,11 +22,13 @@ public final class Clients {
     private final Map<String, ClientHost> open = new HashMap<>();
     private final Set<String> closed = new HashSet<>();
     private final Set<String> disconnected = new HashSet<>();
+    private final UnansweredRequests unanswered;
     private boolean noticesCrashes;
 
     Clients(Engine engine, boolean countFromOne) {
         this.engine = engine;
         this.countFromOne = countFromOne;
+        this.unanswered = new UnansweredRequests(() -> engine.loop().nanoTime());
     }
 
     /** Puts a client on the network, and initialises it as a cluster of one. */
@@ -71,7 +74,18 @@ public final class Clients {
 
     /** Whether the latest request of {@code client} went to {@code server} and has had no reply. */
     public boolean isWaitingFor(String client, String server) {
-        return open.containsKey(client) && open.get(client).isWaitingFor(server);
+        return awaitedRequest(client, server).isPresent();
+    }
+
+    /** Returns the latest request of {@code client}, if that went to {@code server} and has had no reply. */
+    public Optional<UnansweredRequests.Id> awaitedRequest(String client, String server) {
+        return Optional.ofNullable(open.get(client))
+                .flatMap(host -> host.openRequestTo(server))
+                .map(msgId -> new UnansweredRequests.Id(client, msgId));
+    }
+
+    public UnansweredRequests unanswered() {
+        return unanswered;
     }
 
     /** Returns the requests whose types {@link #takeRequestTypes} would return. */

@@ -35,7 +35,6 @@ public final class Network {
     private final ObjLongConsumer<Envelope> delivery = this::deliver;
     private final List<Interceptor> interceptors = new ArrayList<>();
     private final Traffic traffic = new Traffic();
-    private final Activity activity;
 
     /** The number of messages that were sent over each route at {@code instantNanos}. */
     private final Map<Route, Integer> sentInInstant = new HashMap<>();
@@ -52,7 +51,6 @@ public final class Network {
         this.serviceTime = serviceTime;
         this.recorder = engine.recorder();
         this.faults = engine.faults();
-        this.activity = new Activity(loop::nanoTime);
     }
 
     /** Gives {@code endpoint} the messages for {@code id} from now on, in a new mailbox. */
@@ -103,7 +101,6 @@ public final class Network {
         }
         var envelope = new Envelope(unsent.message(), traffic.all());
         traffic.sent(envelope, writtenBytes);
-        activity.sent(envelope);
         if (growth != null) {
             growth.count(envelope, loop.nanoTime());
         }
@@ -208,10 +205,6 @@ public final class Network {
     /** Returns how long a node or a store takes for each message. */
     public Duration serviceTime() {
         return serviceTime;
-    }
-
-    public Activity activity() {
-        return activity;
     }
 
     public Traffic traffic() {

@@ -97,8 +97,9 @@ final class NodeHost extends Host {
     private void runHandler(Envelope envelope) {
         Message message = envelope.message();
         if (Envelope.isClient(message.src())) {
-            engine.retryLoops().run(envelope, () -> node.receive(message));
-            engine.network().activity().requestHandled();
+            engine.clients()
+                    .unanswered()
+                    .run(message, () -> engine.retryLoops().run(envelope, () -> node.receive(message)));
         } else if (isRequest(message)) {
             waitingHandlers.run(() -> node.receive(message), loop().nanoTime());
         } else {
@@ -112,6 +113,7 @@ final class NodeHost extends Host {
             throw new NodeEnded(OwnName.brokenBy(message));
         }
         engine.retryLoops().check(message);
+        engine.clients().unanswered().sent(message);
         if (isRequest(message) && engine.nodeIds().contains(message.dest())) {
             engine.limits().checkForwarding(waitingHandlers, message);
         }
@@ -139,7 +141,6 @@ final class NodeHost extends Host {
         long dueNanos = loop().nanoTime() + Math.min(delayNanos, Long.MAX_VALUE / 2);
         var timer = new NodeTimer(node, purpose, dueNanos, prepareTimer(delay, task));
         timers.add(timer);
-        engine.network().activity().timerSet(delay, purpose, dueNanos);
         engine.recorder().timerSet(id, timer);
         loop().after(delayNanos, () -> fire(timer, purpose));
     }

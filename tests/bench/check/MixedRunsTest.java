@@ -80,7 +80,7 @@ class MixedRunsTest {
         assertEquals(Optional.empty(), failure("6b", slow));
     }
 
-    /** Its final polls time out, so some messages are never polled. */
+    /** Its final polls of all logs at once time out. */
     @Test
     @Tag("long")
     void aLogThatNeedsARoundTripPerKeyPasses() throws Exception {
@@ -89,9 +89,17 @@ class MixedRunsTest {
 
     @Test
     @Tag("long")
-    void aNodeThatLosesValuesAndFallsIdleFails() throws Exception {
-        EditedSolution forgetful =
-                EditedSolution.ofFile("challenges/6b.java").replacing(RETRY_BATCH, "go(() -> rpc(peer, batch));");
+    void aNodeThatLosesValuesFailsAlthoughItIsNeverIdle() throws Exception {
+        EditedSolution forgetful = EditedSolution.ofFile("challenges/6b.java")
+                .replacing(RETRY_BATCH, "go(() -> rpc(peer, batch));")
+                .replacing("private long clock;", """
+                    private long clock;
+                    record Heartbeat(long number) implements node.Notice {}
+                    {
+                        on(Heartbeat.class, _ -> {});
+                        every(java.time.Duration.ofSeconds(1), () -> send(id(), new Heartbeat(random().nextLong())));
+                    }
+                    """);
 
         assertEquals(Optional.of("diverged"), failure("6b", forgetful));
     }

@@ -84,7 +84,7 @@ class PlanTest {
         "3d, true, DEFAULT, 70, 10, 0",
         "4, true, DEFAULT, 126, 20, 0",
         "5b, true, DEFAULT, 242, 3, 0",
-        "6b, true, EXERCISE, 237, 6, 0",
+        "6b, true, EXERCISE, 239, 6, 0",
         "8b, true, DEFAULT, 49, 0, 200",
         "8b, false, DEFAULT, 2, 0, 6",
         "8b, true, OFFICIAL, 0, 20, 0",

@@ -22,6 +22,14 @@ class RestraintTest {
     private Path workspace;
 
     @Test
+    void theNamesOfOtherKeysDoNotExplainAKeyThatWasNotRead() {
+        Check.line("check " + NODES
+                        + "5c-flush-leaves-cache-stale.java --rate 570 --time-limit 0.79 --key-count 4 --seed 41")
+                .failsWith("committed-offset-backwards", "askedAt[3]")
+                .omits("\"committed \" + key");
+    }
+
+    @Test
     void aDigestThatEqualsAValueIsNotTakenForIt() {
         Check.line("check " + NODES + "3c-xor-digests.java --rate 57 --time-limit 0.081 --nemesis-interval 0.0086"
                         + " --seed 2")

@@ -36,8 +36,13 @@ final class FinalPolls {
                 .mapToInt(FinalPolls::lastIndex)
                 .max()
                 .orElse(Integer.MAX_VALUE);
-        for (var operation : operations)
-            if (operation.isOk() && operation.invocation().index() > quiet) follow(operation);
+        for (var operation : operations) {
+            if (operation.isOk() && operation.invocation().index() > quiet) {
+                follow(operation);
+            } else if (!operation.isFailed() && operation.action() instanceof Poll) {
+                reached.remove(operation.invocation().process()); // Its polls did not finish.
+            }
+        }
         reached.forEach((process, offsets) -> offsets.forEach((key, offset) -> compare(process, key, offset)));
     }
 

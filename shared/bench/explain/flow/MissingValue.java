@@ -14,7 +14,6 @@ import bench.explain.graph.TracedTask;
 import bench.explain.graph.Words;
 import bench.explain.why.Why;
 import bench.explain.why.WhyNot;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -156,11 +155,10 @@ record MissingValue(
             facts.adviseIf(isLastSeenMissing(request), Advice.ASK_AGAIN);
             return;
         }
-        Collection<StoreRead> others = read.storeReads();
-        if (!cell.isInStore() || others.isEmpty()) {
+        if (!cell.isInStore() || read.storeReads().isEmpty()) {
             return;
         }
-        // The handler that wrote the key may have read it first, which says nothing about how the readers name it.
+        // The handler that wrote the key may have read it first, which says nothing about the readers.
         Optional<TracedMessage> storing = memory.graph().messageOf(gain.event());
         List<TracedMessage> earlierReads = memory.reads().stream()
                 .filter(each -> each.cell().equals(cell) && each.time() < read.end())
@@ -169,15 +167,12 @@ record MissingValue(
                 .filter(request ->
                         request.sender().isEmpty() || !request.sender().equals(storing.flatMap(TracedMessage::sender)))
                 .toList();
-        if (!earlierReads.isEmpty()) {
-            // The node has read this very key before, so it may have relied on what it remembered.
-            whyNot().ifPresent(whyNot -> whyNot.remembered(read.tasks(), earlierReads));
-        }
-        if (earlierReads.isEmpty() || !facts.hasDetails()) {
-            why().sent(others.iterator().next().request(), "key");
-            storing.ifPresent(write -> why().sent(write, "key"));
-            others.stream().limit(2).forEach(each -> facts.show(each.request().sent()));
-        }
+        // A node that has read this very key before may have relied on what it remembered.
+        List<TracedTask> readers = memory.graph().tasks().stream()
+                .filter(task ->
+                        task.start() < read.end() && read.tasks().stream().anyMatch(task::descendsFrom))
+                .toList();
+        whyNot().ifPresent(whyNot -> whyNot.remembered(readers, earlierReads));
     }
 
     private void overwritten(String stored, Write gain, Write removal) {

@@ -117,14 +117,6 @@ public final class Why {
                 .orElseGet(() -> graph.stepAt(event));
     }
 
-    /** Explains a field of a message, such as the key of a request to a store. */
-    public void sent(TracedMessage message, String field) {
-        derive(graph.stepAt(message.sent()).stream()
-                .flatMap(body -> body.parts().stream())
-                .filter(part -> field.equals(part.location().orElseThrow().key()))
-                .toList());
-    }
-
     /**
      * Explains why the code came to these events, and the values that it had there.
      *
