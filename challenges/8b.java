@@ -6,6 +6,7 @@
 //SOURCES raft/Command.java
 //SOURCES raft/KeyValueStore.java
 //SOURCES raft/Operation.java
+//SOURCES raft/QuorumCheck.java
 //SOURCES raft/RaftLog.java
 //SOURCES raft/Result.java
 //SOURCES raft/SessionPool.java
@@ -22,25 +23,22 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>The leader of stage 8a appends each request to its log, and copies the log to its followers. An entry of the
  * leader's term is <i>committed</i> once a majority has it, and so are all entries before it. Every node applies the
- * committed entries to its own store, in order, so all stores go through the same states. A node votes only for a
- * candidate whose log is at least as up to date as its own, so every later leader has every committed entry.
+ * committed entries to its own {@link StateMachine}, in order, so all copies go through the same states. A node votes
+ * only for a candidate whose log is at least as up to date as its own, so every later leader has every committed entry.
  *
  * <p>Reads go through the log too, because a leader may have been replaced without knowing it. A follower forwards
  * requests to the leader, and tries again if it gets no reply. So a request can be in the log twice, and the
  * {@link SessionTable} applies only the first copy.
  *
- * <p>A leader steps down if no majority replies to it (section 6.2 of Ongaro's dissertation).
+ * <p>A leader steps down if no majority replies to it, which a {@link QuorumCheck} finds out.
  *
  * <p>Everything is still in memory: this solution does not survive a crash.
  */
 class ReplicationNode extends ElectionNode {
-    /** How long one attempt to commit a command may take. */
-    static final Duration ATTEMPT_TIMEOUT = ELECTION_TIMEOUT.multipliedBy(2);
+    /** How long one attempt to commit a command may take, with the usual timeouts. */
+    static final Duration ATTEMPT_TIMEOUT = new Timeouts(ELECTION_TIMEOUT).attempt();
 
     private static final int MAX_ATTEMPTS = 3;
-
-    /** A majority must reply this often. It is long, so that a slow network does not depose a working leader. */
-    private static final Duration QUORUM_INTERVAL = ELECTION_TIMEOUT.multipliedBy(10);
 
     /** The maximum number of entries in one message. */
     private static final int BATCH_SIZE = 64;
@@ -88,7 +86,10 @@ class ReplicationNode extends ElectionNode {
     long commitIndex;
     long lastApplied;
 
-    final KeyValueStore store = new KeyValueStore();
+    /** The state machine if it is the key-value store, for designs that read it without the log. Otherwise null. */
+    KeyValueStore store;
+
+    final StateMachine stateMachine;
     final SessionTable sessions = new SessionTable();
 
     final Map<String, Progress> followers = new HashMap<>();
@@ -98,30 +99,13 @@ class ReplicationNode extends ElectionNode {
 
     final Condition applied = new Condition(this);
     private final SessionPool sessionPool = new SessionPool(this);
+    private final QuorumCheck quorumCheck = new QuorumCheck(this, () -> timeouts.quorum(), this::resign);
 
-    /** The nodes that have replied since the leader last checked its quorum, and the leader itself. */
-    private final Set<String> responsive = new HashSet<>();
-
-    /** The time of the leader's next check, or null if none is scheduled. */
-    private Duration nextQuorumCheck;
-
-    /** Whether that check ends the interval. The one before it comes halfway. */
-    private boolean isFinalCheck;
-
-    private final MonotonicClock quorumClock = new MonotonicClock(this);
-
+    /** Replicates a key-value store. Each request of a client becomes an operation in the log. */
     ReplicationNode() {
-        acceptKeyValueRequests();
-        on(Forward.class, request -> new ForwardOk(propose(request.command())));
-        on(AppendEntries.class, this::receiveEntries);
-        on(AppendEntriesReply.class, (reply, peer) -> {
-            responsive.add(peer);
-            receiveReply(reply, peer);
-        });
-    }
-
-    /** A service has requests of its own instead. */
-    void acceptKeyValueRequests() {
+        var values = new KeyValueStore();
+        this(values);
+        store = values;
         on(Read.class, request -> new ReadOk(read(request.key())));
         on(Write.class, request -> {
             execute(Operation.of("write", request.key(), request.value()));
@@ -130,6 +114,17 @@ class ReplicationNode extends ElectionNode {
         on(Cas.class, request -> {
             execute(Operation.of("cas", request.key(), request.from(), request.to()));
             return new CasOk();
+        });
+    }
+
+    /** Replicates any state machine. A subclass passes its clients' requests to {@link #execute}. */
+    ReplicationNode(StateMachine stateMachine) {
+        this.stateMachine = stateMachine;
+        on(Forward.class, request -> new ForwardOk(propose(request.command())));
+        on(AppendEntries.class, this::receiveEntries);
+        on(AppendEntriesReply.class, (reply, peer) -> {
+            quorumCheck.heardFrom(peer);
+            receiveReply(reply, peer);
         });
     }
 
@@ -146,7 +141,7 @@ class ReplicationNode extends ElectionNode {
     }
 
     /** Once a command has been sent, it may still be committed, so giving up is an indefinite error. */
-    private Result submit(Command command) {
+    Result submit(Command command) {
         for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
             try {
                 return role == Role.LEADER ? propose(command) : forward(command);
@@ -158,7 +153,7 @@ class ReplicationNode extends ElectionNode {
     }
 
     private Result forward(Command command) {
-        return rpc(knownLeader(), new Forward(command), attemptTimeout()).result();
+        return rpc(knownLeader(), new Forward(command), timeouts.attempt()).result();
     }
 
     String knownLeader() {
@@ -177,7 +172,7 @@ class ReplicationNode extends ElectionNode {
         if (!log.containsAfter(commitIndex, command)) { // Retries must not add to the work of a busy leader.
             append(new RaftLog.Entry(currentTerm, Optional.of(command)));
         }
-        applied.await(() -> sessions.resultOf(command).isPresent(), attemptTimeout());
+        applied.await(() -> sessions.resultOf(command).isPresent(), timeouts.attempt());
         return sessions.resultOf(command).orElseThrow(() -> new RpcError(RpcError.TIMEOUT, "not committed yet"));
     }
     // end::propose[]
@@ -221,7 +216,7 @@ class ReplicationNode extends ElectionNode {
         for (var peer : otherMembers()) {
             followers.put(peer, new Progress(log.lastIndex() + 1));
         }
-        scheduleQuorumCheck();
+        quorumCheck.beginInterval();
         persistedIndex = 0;
         append(new RaftLog.Entry(currentTerm, Optional.empty()));
     }
@@ -230,9 +225,7 @@ class ReplicationNode extends ElectionNode {
     /** A heartbeat repeats what the follower has not confirmed, which repairs any lost message. */
     @Override
     void sendHeartbeat(String peer) {
-        if (nextQuorumCheck != null && quorumClock.now().compareTo(nextQuorumCheck) >= 0) {
-            checkQuorum();
-        }
+        quorumCheck.checkIfDue();
         if (role == Role.LEADER) {
             replicate(peer);
         }
@@ -283,7 +276,9 @@ class ReplicationNode extends ElectionNode {
 
     /** Stores an entry, in place of the one at its index and all that follow it. */
     void putEntry(long index, RaftLog.Entry entry) {
-        assert index > commitIndex : "Leader Completeness: " + leader + " lacks the committed entry " + index;
+        if (index <= commitIndex) { // Only a bug or a lost disk can cause this.
+            throw new FatalError("Leader Completeness: " + leader + " lacks the committed entry " + index);
+        }
         log.put(index, entry);
     }
 
@@ -309,49 +304,8 @@ class ReplicationNode extends ElectionNode {
     }
     // end::reply[]
 
-    // tag::quorum[]
-    /** A leader that receives nothing can commit nothing, but its heartbeats would prevent an election. */
-    private void checkQuorum() {
-        responsive.retainAll(members());
-        boolean hasQuorum = responsive.size() > members().size() / 2;
-        if (!isFinalCheck) {
-            scheduleFinalCheck();
-            if (!hasQuorum) {
-                otherMembers().forEach(peer -> go(() -> probe(peer)));
-            }
-        } else if (hasQuorum) {
-            scheduleQuorumCheck();
-        } else {
-            resign();
-        }
-    }
-    // end::quorum[]
-
-    /** Asks for a reply, because a subclass may send heartbeats that get none. */
-    private void probe(String peer) {
-        try {
-            rpc(peer, new Status(), quorumInterval().dividedBy(2));
-            responsive.add(peer);
-        } catch (RpcError _) {
-            // The peer does not count towards the quorum.
-        }
-    }
-
-    private void scheduleQuorumCheck() {
-        responsive.clear();
-        responsive.add(id());
-        isFinalCheck = false;
-        nextQuorumCheck = quorumClock.now().plus(quorumInterval().dividedBy(2));
-    }
-
-    private void scheduleFinalCheck() {
-        isFinalCheck = true;
-        nextQuorumCheck = quorumClock.now().plus(quorumInterval().dividedBy(2));
-    }
-
     /** The term and the vote stay, because this node must not vote again in the term that it won. */
     private void resign() {
-        nextQuorumCheck = null;
         leader = null;
         role = Role.FOLLOWER;
         resetElectionTimer();
@@ -396,21 +350,7 @@ class ReplicationNode extends ElectionNode {
     }
 
     void applyCommand(Command command) {
-        sessions.applyOnce(command, this::apply);
-    }
-
-    /** The state machine. Raft needs nothing from it but that it is deterministic. */
-    Result apply(Operation operation) {
-        return store.apply(operation);
-    }
-
-    /** A service with a longer election timeout overrides this method and the next. */
-    Duration attemptTimeout() {
-        return ATTEMPT_TIMEOUT;
-    }
-
-    Duration quorumInterval() {
-        return QUORUM_INTERVAL;
+        sessions.applyOnce(command, stateMachine::apply);
     }
 
     @Override

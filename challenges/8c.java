@@ -33,8 +33,15 @@ class DurableNode extends ReplicationNode {
     final WriteAheadLog wal = new WriteAheadLog(this, "raft.wal");
     // end::records[]
 
+    DurableNode() {}
+
+    DurableNode(StateMachine stateMachine) {
+        super(stateMachine);
+    }
+
     // tag::recover[]
-    DurableNode() {
+    // An initializer, which runs with either constructor.
+    {
         wal.onRecovery(TermAndVote.class, saved -> {
             currentTerm = saved.term();
             votedFor = saved.votedFor().orElse(null);

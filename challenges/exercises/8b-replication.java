@@ -79,7 +79,10 @@ class Stage8b extends ElectionNode {
     long commitIndex;
     long lastApplied;
 
-    final KeyValueStore store = new KeyValueStore();
+    /** The state machine if it is the key-value store, for designs that read it without the log. Otherwise null. */
+    KeyValueStore store;
+
+    final StateMachine stateMachine;
     final SessionTable sessions = new SessionTable();
 
     final Map<String, Progress> followers = new HashMap<>();
@@ -90,7 +93,11 @@ class Stage8b extends ElectionNode {
     final Condition applied = new Condition(this);
     private final SessionPool sessionPool = new SessionPool(this);
 
+    /** Replicates a key-value store. Each request of a client becomes an operation in the log. */
     Stage8b() {
+        var values = new KeyValueStore();
+        this(values);
+        store = values;
         on(Read.class, request -> new ReadOk(read(request.key())));
         on(Write.class, request -> {
             execute(Operation.of("write", request.key(), request.value()));
@@ -100,6 +107,11 @@ class Stage8b extends ElectionNode {
             execute(Operation.of("cas", request.key(), request.from(), request.to()));
             return new CasOk();
         });
+    }
+
+    /** Replicates any state machine. A subclass passes its clients' requests to {@link #execute}. */
+    Stage8b(StateMachine stateMachine) {
+        this.stateMachine = stateMachine;
         on(Forward.class, request -> new ForwardOk(propose(request.command())));
         on(AppendEntries.class, this::receiveEntries);
         on(AppendEntriesReply.class, this::receiveReply);
@@ -255,12 +267,7 @@ class Stage8b extends ElectionNode {
     }
 
     void applyCommand(Command command) {
-        sessions.applyOnce(command, this::apply);
-    }
-
-    /** The state machine. Raft needs nothing from it but that it is deterministic. */
-    Result apply(Operation operation) {
-        return store.apply(operation);
+        sessions.applyOnce(command, stateMachine::apply);
     }
 
     @Override

@@ -23,7 +23,14 @@ class Stage8c extends ReplicationNode {
 
     final WriteAheadLog wal = new WriteAheadLog(this, "raft.wal");
 
-    Stage8c() {
+    Stage8c() {}
+
+    Stage8c(StateMachine stateMachine) {
+        super(stateMachine);
+    }
+
+    // An initializer, which runs with either constructor.
+    {
         // TODO: Use wal.onRecovery() to rebuild the state from each type of record.
         whenInitialised(wal::recover);
     }

@@ -2,6 +2,7 @@
 //JAVA 25+
 //SOURCES ../../shared/node/*.java
 //SOURCES ../8c.java
+//SOURCES ../raft/Configuration.java
 //MAIN Stage8d
 
 import java.time.*;
@@ -12,7 +13,7 @@ import node.*;
  * Stage 8d: Raft with snapshots (section 7 of the Raft paper). The task is that of stage 8c, but each node's disk holds
  * only 64 KiB, and a follower may need entries that the leader has discarded.
  *
- * <p>{@code store} and {@code sessions} can save and restore their state, {@code log.startAfter} discards the start of the
+ * <p>{@code stateMachine} and {@code sessions} can save and restore their state, {@code log.startAfter} discards the start of the
  * log, and {@code wal.replace} rewrites the file atomically.
  */
 class Stage8d extends DurableNode {
@@ -26,8 +27,9 @@ class Stage8d extends DurableNode {
     record Snapshot(
             long lastIncludedIndex,
             long lastIncludedTerm,
-            List<KeyValueStore.Pair> pairs,
-            Map<String, SessionTable.Latest> sessions) {}
+            Configuration members,
+            Map<String, SessionTable.Latest> sessions,
+            String state) {}
 
     /** The follower replies as if it had received the entries that the snapshot replaces. */
     record InstallSnapshot(long term, Snapshot snapshot) implements Notice {}
@@ -35,19 +37,24 @@ class Stage8d extends DurableNode {
     /** The latest snapshot, or null before the first. */
     private Snapshot snapshot;
 
-    Stage8d() {
+    Stage8d() {}
+
+    Stage8d(StateMachine stateMachine) {
+        super(stateMachine);
+    }
+
+    // An initializer, which runs with either constructor.
+    {
         on(InstallSnapshot.class, this::receiveSnapshot);
         wal.onRecovery(Snapshot.class, this::restore);
     }
 
-    /** Stage 9 replicates another state machine, and overrides these two methods. */
-    List<KeyValueStore.Pair> saveState() {
-        return store.snapshot();
+    /** The members as of {@code lastApplied}. Stage 8e changes them, and overrides these two methods. */
+    Configuration saveMembers() {
+        return new Configuration(members(), List.of());
     }
 
-    void restoreState(List<KeyValueStore.Pair> pairs) {
-        store.restore(pairs);
-    }
+    void restoreMembers(Configuration saved) {}
 
     @Override
     void applyNextEntry() {
@@ -58,7 +65,8 @@ class Stage8d extends DurableNode {
     }
 
     void takeSnapshot() {
-        snapshot = new Snapshot(lastApplied, log.termAt(lastApplied), saveState(), sessions.snapshot());
+        long term = log.termAt(lastApplied);
+        snapshot = new Snapshot(lastApplied, term, saveMembers(), sessions.snapshot(), stateMachine.save());
         invariants.agree("snapshot at index " + lastApplied, snapshot);
         // TODO: The log still grows for ever. Discard what the snapshot covers.
         rewriteFile();
@@ -82,8 +90,9 @@ class Stage8d extends DurableNode {
 
     private void restore(Snapshot saved) {
         snapshot = saved;
-        restoreState(saved.pairs());
-        // TODO: Bring the rest of the state machine, the log, lastApplied and commitIndex to where the snapshot ends.
+        restoreMembers(saved.members());
+        stateMachine.restore(saved.state());
+        // TODO: Bring the sessions, the log, lastApplied and commitIndex to where the snapshot ends.
     }
 
     /** A snapshot frees only committed entries, so a leader that cannot commit must stop appending. */

@@ -8,7 +8,6 @@
 import java.time.*;
 import java.util.*;
 import node.*;
-import tools.jackson.databind.node.StringNode;
 
 /**
  * Stage 8e: Raft whose members change (chapter 4 of Ongaro's dissertation). The task is that of stage 8d, while an
@@ -23,8 +22,6 @@ class Stage8e extends SnapshotNode {
 
     /** Long enough for the leader to bring a learner up to date, and to commit the change. */
     private static final Duration CHANGE_TIMEOUT = ATTEMPT_TIMEOUT.multipliedBy(CATCH_UP_ROUNDS + 1);
-
-    private static final String SNAPSHOT_KEY = "raft configuration";
 
     record AddMember(String node) implements Request<AddMemberOk> {}
 
@@ -143,20 +140,13 @@ class Stage8e extends SnapshotNode {
     }
 
     @Override
-    List<KeyValueStore.Pair> saveState() {
-        var pairs = new ArrayList<>(super.saveState());
-        pairs.add(new KeyValueStore.Pair(StringNode.valueOf(SNAPSHOT_KEY), committed.toJson()));
-        return pairs;
+    Configuration saveMembers() {
+        return committed;
     }
 
-    /** The last pair is the configuration, unless stage 8d wrote the snapshot. */
     @Override
-    void restoreState(List<KeyValueStore.Pair> saved) {
-        var pairs = new ArrayList<>(saved);
-        if (!pairs.isEmpty() && pairs.getLast().key().equals(StringNode.valueOf(SNAPSHOT_KEY))) {
-            committed = Configuration.fromJson(pairs.removeLast().value());
-        }
-        super.restoreState(pairs);
+    void restoreMembers(Configuration saved) {
+        committed = saved;
     }
 
     @Override

@@ -1,8 +1,10 @@
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import node.FatalError;
 import node.Json;
 import node.Node;
@@ -19,16 +21,19 @@ import tools.jackson.databind.JsonNode;
  * and so this replica stops instead of skipping it.
  */
 final class CommandHandlers {
-    private record Handler<C extends Record>(Class<C> type, Function<C, ? extends Record> code) {
+    private record Handler<C extends Record>(Class<C> type, String replyType, Function<C, ? extends Record> code) {
         Record run(Record command) {
             return Objects.requireNonNull(code.apply(type.cast(command)), "the handler returned null");
         }
     }
 
     private final Map<String, Handler<?>> byType = new TreeMap<>();
+    private Node node;
+    private LongSupplier currentIndex;
 
     <C extends Record & Request<R>, R extends Record> void add(Class<C> type, Function<C, R> code) {
-        Handler<?> earlier = byType.putIfAbsent(Json.typeOf(type), new Handler<>(type, code));
+        var handler = new Handler<>(type, Json.typeOf(Json.replyOf(type)), code);
+        Handler<?> earlier = byType.putIfAbsent(Json.typeOf(type), handler);
         if (earlier != null) {
             throw new IllegalStateException(type.getSimpleName() + " already has a handler, and can have only one");
         }
@@ -38,58 +43,104 @@ final class CommandHandlers {
         return List.copyOf(byType.keySet());
     }
 
-    /** Returns a command as it goes into the log. One that could not be read back would stop every replica. */
-    static JsonNode toJson(Record command) {
-        JsonNode json = Json.toTree(command);
-        Json.fromTree(json, command.getClass()); // This only tries it, and throws if it fails.
-        return json;
+    /** @param lastApplied returns the index of the entry that the node is applying */
+    void runOn(Node replica, LongSupplier lastApplied) {
+        node = replica;
+        currentIndex = lastApplied;
     }
 
-    /** Reads the command in the entry at {@code index} of the log, or stops the node. */
-    Record read(long index, String type, JsonNode json) {
-        if (!byType.containsKey(type)) {
-            throw unreadable(index, type, "there is no handler for that type");
+    /** Returns a request as it goes into the log. One that could not be read back would stop every replica. */
+    static Operation toOperation(Record request) {
+        JsonNode json = Json.toTree(request);
+        Json.fromStoredTree(json, request.getClass()); // This only tries it, and throws if it fails.
+        return Operation.of(Json.typeOf(request.getClass()), json);
+    }
+
+    /**
+     * Stops a node whose code does not fit its log at once, before it votes or writes.
+     *
+     * @param requestIn returns the request that a command holds, unless it is one of Raft's own
+     */
+    void requireReadable(RaftLog log, Function<Command, Optional<Operation>> requestIn) {
+        for (long index = log.firstIndex(); index <= log.lastIndex(); index++) {
+            Optional<Operation> request = log.get(index).command().flatMap(requestIn);
+            if (request.isPresent()) {
+                read(index, request.get());
+            }
+        }
+    }
+
+    private Record read(long index, Operation request) {
+        if (!byType.containsKey(request.name())) {
+            throw unreadable(index, request.name(), "there is no handler for that type");
         }
         try {
-            return Json.fromTree(json, byType.get(type).type());
+            return Json.fromStoredTree(request.arguments().getFirst(), typeOf(request.name()));
         } catch (JacksonException e) {
-            throw unreadable(index, type, e.getOriginalMessage());
+            throw unreadable(index, request.name(), e.getOriginalMessage());
         }
     }
 
-    static FatalError unreadable(long index, String type, String cause) {
+    private static FatalError unreadable(long index, String type, String cause) {
         return new FatalError("cannot read entry " + index + " of the log, of type " + type + ": " + cause
-                + ". Start the code that wrote it, or keep its handler and make each new field an Optional");
+                + ". Start the code that wrote it, or keep its handler and fields, and make each new field an"
+                + " Optional");
+    }
+
+    /** Returns the record of the requests that have this type. */
+    Class<? extends Record> typeOf(String type) {
+        return handlerOf(type).type();
+    }
+
+    String replyTypeOf(String type) {
+        return handlerOf(type).replyType();
+    }
+
+    private Handler<?> handlerOf(String type) {
+        if (!byType.containsKey(type)) {
+            throw new RpcError(RpcError.NOT_SUPPORTED, "no handler for type \"" + type + "\"");
+        }
+        return byType.get(type);
     }
 
     /** Returns the handler's reply, or throws whatever the handler throws. */
-    Record run(Record command) {
-        String type = Json.typeOf(command.getClass());
-        if (!byType.containsKey(type)) { // Only in a unit test, because a node has checked this in read().
-            throw new RpcError(RpcError.NOT_SUPPORTED, "no handler for type \"" + type + "\"");
-        }
-        return byType.get(type).run(command);
+    Record run(Record request) {
+        return handlerOf(Json.typeOf(request.getClass())).run(request);
     }
 
-    /** Like {@link #run}, but turns a bug in the handler into an {@link RpcError}, and reports it on {@code node}. */
-    Record apply(Record command, Node node) {
+    /**
+     * Runs the request in the current entry of the log, and returns its reply.
+     *
+     * @throws RpcError the handler's refusal, or error 13 for a bug in the handler
+     * @throws StackOverflowError which the caller must deal with, because other replicas may not have it
+     */
+    Record apply(Operation operation) {
+        Record request = read(currentIndex.getAsLong(), operation);
         try {
-            return run(command);
+            return run(request);
         } catch (RpcError refusal) {
             throw refusal;
-        } catch (StackOverflowError | LinkageError e) {
-            // These depend on the JVM, so another replica may have completed the handler.
-            throw new FatalError(
-                    "the handler of " + Json.typeOf(command.getClass()) + " threw " + e
-                            + ". Repair the code or its class path, and restart. The log still has all requests",
-                    e);
+        } catch (LinkageError e) {
+            throw failureOfThisJvm(operation, e);
         } catch (Exception | AssertionError bug) {
             node.go(() -> {
                 throw bug; // For the kernel to report. In a task of its own, so that the later entries are applied.
             });
-            // The JVM may leave out an exception's message, so that could differ from one replica to the next.
-            throw new RpcError(
-                    RpcError.CRASH, "the handler threw " + bug.getClass().getName() + ". See the node's log");
+            throw crashOf(bug);
         }
+    }
+
+    /** The JVM may leave out an exception's message, so that could differ from one replica to the next. */
+    static RpcError crashOf(Throwable bug) {
+        return new RpcError(
+                RpcError.CRASH, "the handler threw " + bug.getClass().getName() + ". See the node's log");
+    }
+
+    /** Another replica may have completed the handler, so this one cannot go on. */
+    static FatalError failureOfThisJvm(Operation request, Error error) {
+        return new FatalError(
+                "the handler of " + request.name() + " threw " + error
+                        + ". Repair the code or its class path, and restart. The log still has all requests",
+                error);
     }
 }

@@ -1,18 +1,22 @@
+//SOURCES StateMachine.java
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import node.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
 
 /** The state machine of {@code lin-kv}. The same operations in the same order give the same results on every node. */
-final class KeyValueStore {
-    /** A key may be any JSON value, so a snapshot is a list of pairs and not a JSON object. */
+final class KeyValueStore implements StateMachine {
+    /** A key may be any JSON value, so the saved state is a list of pairs and not a JSON object. */
     record Pair(JsonNode key, JsonNode value) {}
 
     private final Map<JsonNode, JsonNode> values = new LinkedHashMap<>();
 
     // tag::apply[]
-    Result apply(Operation operation) {
+    @Override
+    public Result apply(Operation operation) {
         List<JsonNode> arguments = operation.arguments();
         return switch (operation.name()) {
             case "read" -> read(arguments.get(0));
@@ -44,6 +48,18 @@ final class KeyValueStore {
         return write(key, to);
     }
     // end::apply[]
+
+    // tag::save[]
+    @Override
+    public String save() {
+        return Json.toText(snapshot());
+    }
+
+    @Override
+    public void restore(String saved) {
+        restore(List.of(Json.MAPPER.readValue(saved, Pair[].class)));
+    }
+    // end::save[]
 
     List<Pair> snapshot() {
         return values.entrySet().stream()

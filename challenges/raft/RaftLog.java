@@ -42,9 +42,13 @@ final class RaftLog {
         return List.copyOf(entries.subList(from, Math.min(from + limit, entries.size())));
     }
 
+    /** A command's session and sequence number identify it. */
     boolean containsAfter(long index, Command command) {
         List<Entry> later = entries.subList(position(index + 1), entries.size());
-        return later.stream().flatMap(entry -> entry.command().stream()).anyMatch(command::equals);
+        return later.stream()
+                .flatMap(entry -> entry.command().stream())
+                .anyMatch(other -> other.sequence() == command.sequence()
+                        && other.session().equals(command.session()));
     }
 
     /** Makes {@code entry} the last one. Any entries from {@code index} on are removed first. */

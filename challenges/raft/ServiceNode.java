@@ -1,11 +1,18 @@
-//SOURCES ../8e.java
-//SOURCES CommandHandlers.java
+//SOURCES GuardedNode.java
+//SOURCES MajorityClock.java
+//SOURCES ReplicaComparison.java
 //SOURCES Service.java
+//SOURCES ServiceCall.java
+//SOURCES ServiceMachine.java
+//SOURCES SessionExpiry.java
+//SOURCES Sessions.java
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import node.Json;
 import node.Request;
@@ -13,35 +20,29 @@ import node.RpcError;
 import node.ServesClients;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One replica of a {@link Service}, on the Raft of stage 8e. Any node accepts a request, forwards it to the leader and
  * retries it. The session table applies it once, however many copies reach the log.
  */
-public class ServiceNode extends MembershipNode implements ServesClients {
+public class ServiceNode extends GuardedNode implements ServesClients {
     /** Taking a large snapshot stops the heartbeats for longer than the stages' timeout. This one is etcd's. */
     private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-    /**
-     * The name of every operation in the log, apart from the changes of members. Its argument is a {@link Call}. A
-     * change to that record needs a new format number, so that no node misreads an old log.
-     */
-    private static final String OPERATION = "service call, format 1";
+    /** How often the replicas exchange their clocks and, while there are requests, their digests. */
+    private static final Duration REPORT_INTERVAL = Duration.ofMillis(250);
 
-    /** @param timeMillis on the wall clock of the node that received the request. All replicas use this one reading. */
-    private record Call(String type, JsonNode request, long timeMillis) {}
+    /** A client's session begins with an index that was committed when it was opened. */
+    private static final Pattern CLIENT_SESSION = Pattern.compile("(\\d{1,18})-\\w{1,20}");
 
-    /** What the session table remembers of a call: a reply or a refusal. A retry must get the same one. */
-    private record Outcome(Optional<JsonNode> reply, Optional<Refusal> refusal) {
-        static Outcome refused(int code, String text) {
-            return new Outcome(Optional.empty(), Optional.of(new Refusal(code, text)));
-        }
-    }
-
-    private record Refusal(int code, String text) {}
-
+    /** Raft needs only its machine. This field lets the simulator show the service's state. */
     private final Service service;
-    private final Duration electionTimeout;
+
+    private final ServiceMachine machine;
+    private final MajorityClock clock;
+    private final ReplicaComparison comparison;
+    private final SessionExpiry expiry;
 
     /** @param service a new one, because the node rebuilds its state from the disk */
     public ServiceNode(Service service) {
@@ -55,29 +56,38 @@ public class ServiceNode extends MembershipNode implements ServesClients {
             throw new IllegalArgumentException("the election timeout must be at least " + ELECTION_TIMEOUT.toMillis()
                     + " ms, which is three heartbeats, but it is " + electionTimeout.toMillis() + " ms");
         }
+        super(service.machine);
         this.service = service;
-        this.electionTimeout = electionTimeout;
-        service.registrations.forEach(registration -> registration.accept(this));
-        stateParts.addAll(service.stateParts); // Stage 8e declares this field, and keeps the members in it.
-        whenInitialised(this::requireReadableLog);
-    }
+        timeouts = new Timeouts(electionTimeout);
+        machine = service.machine;
+        clock = new MajorityClock(this);
+        comparison = new ReplicaComparison(this, machine);
+        expiry = new SessionExpiry(sessions, machine.parts);
 
-    /** The service replaces the key-value store, and may use the names {@code Read} and {@code Write} itself. */
-    @Override
-    void acceptKeyValueRequests() {}
+        on(Sessions.RaftSession.class, _ -> openSession());
+        on(Sessions.RaftRequest.class, this::serveInSession);
+        on(MajorityClock.ClockReading.class, clock::receive);
+        on(ReplicaDigest.class, comparison::receive);
+        machine.runOn(this);
+        whenInitialised(() -> machine.handlers.requireReadable(log, ServiceNode::requestIn));
+        atMostEvery(REPORT_INTERVAL, clock::sendReading);
+        every(REPORT_INTERVAL, this::appendCheckpointIfDue);
+    }
 
     /** A real network lets clients send only these types, so they cannot send Raft's own messages. */
     @Override
     public List<String> clientRequestTypes() {
-        return Stream.concat(service.handlers.types().stream(), Stream.of("status", "add_member", "remove_member"))
-                .toList();
+        Stream<String> ofNode = Stream.of("status", "add_member", "remove_member", "raft_session", "raft_request");
+        return Stream.concat(machine.handlers.types().stream(), ofNode).toList();
     }
 
-    /** Runs each request of this type through the log. */
+    // ---- The node that a client asks ----
+
+    /** Runs each request of this type through the log, in a session that this node lends it. */
     final <M extends Record & Request<R>, R extends Record> void accept(Class<M> type) {
         Class<R> replyType = Json.replyOf(type);
         try {
-            on(type, (M request) -> Json.fromTree(replyTo(request), replyType));
+            on(type, (M request) -> Json.fromTree(execute(callOf(request, recentCommitIndex())), replyType));
         } catch (IllegalStateException taken) { // The service has checked that its own types differ.
             throw new IllegalStateException(
                     "the node has a message of its own called " + type.getSimpleName()
@@ -86,105 +96,146 @@ public class ServiceNode extends MembershipNode implements ServesClients {
         }
     }
 
-    private JsonNode replyTo(Record request) {
-        knownLeader(); // Without this wait, execute would refuse every request during an election.
-        var call = new Call(Json.typeOf(request.getClass()), CommandHandlers.toJson(request), now().toEpochMilli());
-        Outcome outcome = Json.fromTree(execute(Operation.of(OPERATION, Json.toTree(call))), Outcome.class);
-        if (outcome.refusal().isPresent()) {
-            Refusal refusal = outcome.refusal().get();
-            throw new RpcError(refusal.code(), refusal.text());
-        }
-        return outcome.reply().orElseThrow();
+    private Sessions.RaftSessionOk openSession() {
+        long index = recentCommitIndex();
+        return new Sessions.RaftSessionOk(
+                index + "-" + Long.toUnsignedString(random().nextLong(), Character.MAX_RADIX));
     }
 
-    /** Awaits the end of an election. The new leader's first {@code AppendEntries} signals {@code applied}. */
+    private Sessions.RaftRequestOk serveInSession(Sessions.RaftRequest envelope) {
+        Matcher session = CLIENT_SESSION.matcher(envelope.session());
+        if (!session.matches()) {
+            throw new RpcError(RpcError.MALFORMED_REQUEST, "the session must be one that raft_session has returned");
+        }
+        String type = envelope.request().path("type").asString("");
+        Operation call = callOf(read(envelope.request(), type), Long.parseLong(session.group(1)));
+        knownLeader();
+        Result result = submit(new Command(envelope.session(), envelope.sequence(), call));
+
+        ObjectNode reply = Json.MAPPER.createObjectNode();
+        reply.put("type", result.outcome() == Result.Outcome.OK ? machine.handlers.replyTypeOf(type) : "error");
+        result.value().forEachEntry(reply::set);
+        return new Sessions.RaftRequestOk(reply);
+    }
+
+    private Record read(JsonNode request, String type) {
+        try {
+            return Json.fromTree(request, machine.handlers.typeOf(type));
+        } catch (JacksonException e) {
+            throw new RpcError(RpcError.MALFORMED_REQUEST, "cannot read the " + type + ": " + e.getOriginalMessage());
+        }
+    }
+
+    /** The leader fills in the time. */
+    private static Operation callOf(Record request, long sentAfter) {
+        Operation operation = CommandHandlers.toOperation(request);
+        return new ServiceCall(operation, Instant.EPOCH, Optional.of(sentAfter)).toOperation();
+    }
+
+    private long recentCommitIndex() {
+        knownLeader();
+        return clock.highestCommitIndex();
+    }
+
+    /** Awaits the end of an election, instead of refusing the request. */
     @Override
     String knownLeader() {
         // A follower takes up to two timeouts to notice that its leader is gone, and the election may take a third.
-        applied.await(() -> leader != null, electionTimeout.multipliedBy(3));
+        applied.await(
+                () -> leader != null && clock.knows(leader), timeouts.election().multipliedBy(3));
         return super.knownLeader();
     }
 
-    /** Lets the requests of a burst queue for room, where stage 8d would refuse them. */
+    // ---- The leader ----
+
     @Override
-    void requireRoomInLog() {
-        applied.await(() -> !isLogFull(), attemptTimeout());
-        super.requireRoomInLog();
+    void startLeading() {
+        super.startLeading();
+        appendCheckpointIfDue();
     }
 
-    /** The simulator compares each outcome among the replicas, and {@link #saveState} lets it compare their states. */
-    @Override
-    Result apply(Operation operation) {
-        Call call = callIn(lastApplied, operation);
-        Record request = service.handlers.read(lastApplied, call.type(), call.request());
-        service.advanceTo(Instant.ofEpochMilli(call.timeMillis()));
-        JsonNode outcome = Json.toTree(outcomeOf(request));
-        invariants.agree("the replicas' reply to " + call.type() + " at index " + lastApplied, outcome);
-        return new Result(Result.Outcome.OK, outcome); // OK for a refusal too, which travels inside the value.
-    }
-
-    private Outcome outcomeOf(Record request) {
-        try {
-            JsonNode reply = Json.toTree(service.handlers.apply(request, this));
-            return new Outcome(Optional.of(reply), Optional.empty());
-        } catch (RpcError e) {
-            return Outcome.refused(e.code(), e.getMessage());
-        } catch (JacksonException e) { // The handler has run, so the session table must still get an outcome.
-            return Outcome.refused(RpcError.CRASH, "cannot write the reply as JSON: " + e.getOriginalMessage());
-        }
-    }
-
-    private static Call callIn(long index, Operation operation) {
-        if (!operation.name().equals(OPERATION)) {
-            throw CommandHandlers.unreadable(index, operation.name(), "it is not a call of a service");
-        }
-        return Json.fromTree(operation.arguments().getFirst(), Call.class);
-    }
-
-    /** Stops a node whose code does not fit its log at once, before it votes or writes. */
-    private void requireReadableLog() {
-        for (long index = log.firstIndex(); index <= log.lastIndex(); index++) {
-            Optional<Command> command = log.get(index).command();
-            if (command.isPresent() && Configuration.in(command.get()).isEmpty()) {
-                Call call = callIn(index, command.get().operation());
-                service.handlers.read(index, call.type(), call.request());
-            }
+    private void appendCheckpointIfDue() {
+        if (role == Role.LEADER) {
+            comparison.appendCheckpointIfDue();
         }
     }
 
     @Override
-    List<KeyValueStore.Pair> saveState() {
-        List<KeyValueStore.Pair> state = stateParts.save();
-        // Stage 8d compares whole snapshots too. The simulator knows this name, and prints the usual causes.
-        invariants.agree("the replicas' state at index " + lastApplied, state);
-        return state;
+    Result propose(Command command) {
+        applied.await(() -> role != Role.LEADER || isReadyToServe(), timeouts.attempt());
+        if (role != Role.LEADER || !isReadyToServe()) {
+            throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, id() + " is no leader that a majority agrees with");
+        }
+        ServiceCall call = ServiceCall.in(command).orElseThrow();
+        if (mayHaveExpired(command, call)) {
+            return Result.refusal(
+                    RpcError.CRASH, "the session has expired, and an earlier copy may have taken effect. Open another");
+        }
+        if (sessions.hasMovedOn(command)) {
+            return Result.refusal(
+                    RpcError.CRASH, "the session has sent a later request, and this one may have taken effect before");
+        }
+        Operation withTime = call.at(clock.now().orElseThrow()).toOperation();
+        return super.propose(new Command(command.session(), command.sequence(), withTime));
+    }
+
+    private boolean isReadyToServe() {
+        return comparison.isConfirmed() && clock.now().isPresent();
+    }
+
+    private boolean mayHaveExpired(Command command, ServiceCall call) {
+        return call.sentAfter().isPresent()
+                && expiry.mayHaveExpired(command.session(), call.sentAfter().get());
+    }
+
+    // ---- Every replica ----
+
+    /** An operation that is neither Raft's nor a call has no handler, so a node that meets one stops. */
+    private static Optional<Operation> requestIn(Command command) {
+        if (ReplicaComparison.isCheckpoint(command) || Configuration.in(command).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(ServiceCall.in(command).map(ServiceCall::request).orElse(command.operation()));
     }
 
     @Override
-    void restoreState(List<KeyValueStore.Pair> saved) {
-        stateParts.restore(saved);
+    void applyNextEntry() {
+        comparison.beginEntry(lastApplied + 1);
+        super.applyNextEntry();
     }
 
     @Override
-    Duration minElectionTimeout() {
-        return electionTimeout;
+    void applyCommand(Command command) {
+        Optional<ServiceCall> call = ServiceCall.in(command);
+        if (call.isPresent()) {
+            applyCall(command, call.get());
+        } else if (ReplicaComparison.isCheckpoint(command)) {
+            comparison.apply(command);
+        } else {
+            super.applyCommand(command);
+        }
     }
 
-    /** Stage 8b makes three attempts for each request. Together, they then outlast an election. */
-    @Override
-    Duration attemptTimeout() {
-        return electionTimeout;
+    private void applyCall(Command command, ServiceCall call) {
+        long secondBefore = machine.now().getEpochSecond();
+        machine.advanceTo(call.time());
+        if (!mayHaveExpired(command, call)) {
+            hints.label("applying", call.request().name()); // For the report on a handler that does not return
+            super.applyCommand(new Command(command.session(), command.sequence(), call.request()));
+            hints.label("applying", "");
+            expiry.used(command.session(), lastApplied, machine.now());
+            comparison.ranRequest();
+        }
+        if (call.sentAfter().isPresent() && machine.now().getEpochSecond() > secondBefore) {
+            expiry.removeIdleSessions(lastApplied, machine.now());
+        }
     }
 
-    /** A new member's round of catching up may include a large snapshot, so it gets longer than in stage 8e. */
-    @Override
-    Duration roundTimeout() {
-        return electionTimeout;
-    }
-
-    /** Ten election timeouts, as in stage 8b. */
-    @Override
-    Duration quorumInterval() {
-        return electionTimeout.multipliedBy(10);
+    /** This is an ordinary error, because a replica that had none would be found to differ. */
+    final void overflowed(Operation request, StackOverflowError error) {
+        comparison.overflowed();
+        List<StackTraceElement> top =
+                Stream.of(error.getStackTrace()).distinct().limit(5).toList();
+        log("the handler of " + request.name() + " overflowed the stack, at " + top);
     }
 }

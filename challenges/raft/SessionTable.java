@@ -9,7 +9,7 @@ import java.util.function.Function;
  * <p>A <i>session</i> sends one command at a time, with growing sequence numbers. So it is enough to remember the
  * latest command of each session. The table is built from the log alone, and is therefore the same on every node.
  *
- * <p>Sessions never expire here, so each restart of a node leaves a few rows behind.
+ * <p>This class expires no sessions, so in stage 8 each restart of a node leaves a few rows behind.
  */
 final class SessionTable {
     record Latest(long sequence, Result result) {}
@@ -31,6 +31,11 @@ final class SessionTable {
         return Optional.ofNullable(latestBySession.get(command.session()))
                 .filter(latest -> latest.sequence() == command.sequence())
                 .map(Latest::result);
+    }
+
+    boolean hasMovedOn(Command command) {
+        Latest latest = latestBySession.get(command.session());
+        return latest != null && latest.sequence() > command.sequence();
     }
 
     Map<String, Latest> snapshot() {

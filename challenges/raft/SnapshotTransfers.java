@@ -1,6 +1,7 @@
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import node.MonotonicClock;
 import node.Node;
@@ -17,14 +18,14 @@ final class SnapshotTransfers {
 
     private final Map<String, Transfer> latestByFollower = new HashMap<>();
     private final MonotonicClock clock;
-    private final Duration minTimeout;
+    private final Supplier<Duration> minTimeout;
     private final ToLongFunction<String> matchIndexOf;
 
     /**
      * @param minTimeout long enough for a round trip, which even the smallest snapshot needs
      * @param matchIndexOf returns the highest index that a follower has acknowledged
      */
-    SnapshotTransfers(Node leader, Duration minTimeout, ToLongFunction<String> matchIndexOf) {
+    SnapshotTransfers(Node leader, Supplier<Duration> minTimeout, ToLongFunction<String> matchIndexOf) {
         this.clock = new MonotonicClock(leader);
         this.minTimeout = minTimeout;
         this.matchIndexOf = matchIndexOf;
@@ -32,7 +33,7 @@ final class SnapshotTransfers {
 
     /** Records that a snapshot has just been sent. A larger one gets more time. */
     void begin(String follower, long lastIncludedIndex, long bytes) {
-        Duration timeout = minTimeout.plusMillis(bytes / BYTES_PER_MILLI);
+        Duration timeout = minTimeout.get().plusMillis(bytes / BYTES_PER_MILLI);
         Duration deadline = clock.now().plus(timeout);
         latestByFollower.put(follower, new Transfer(lastIncludedIndex, deadline));
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32;
 import node.Disk;
 import node.Json;
@@ -17,7 +18,7 @@ import node.Node;
  * line has a checksum, a record's type and its JSON, all in ASCII:
  *
  * <pre>
- * write-ahead log, format 1
+ * write-ahead log, format 2
  * 93833ecb term_and_vote {"term":1,"voted_for":"n2"}
  * </pre>
  *
@@ -25,12 +26,16 @@ import node.Node;
  * promised nothing that depends on it, and recovery removes it.
  */
 final class WriteAheadLog {
-    private static final String HEADER = "write-ahead log, format 1\n";
+    private static final String HEADER = "write-ahead log, format 2\n";
+
+    /** Format 1 has the same lines, but some of their records have other fields. */
+    private static final String FORMAT_1_HEADER = "write-ahead log, format 1\n";
 
     private final Disk disk;
     private final String file;
     private final Mutex oneSyncAtATime;
     private final Map<String, Consumer<String>> recoveryHandlers = new HashMap<>();
+    private final Map<String, UnaryOperator<String>> upgrades = new HashMap<>();
     private boolean isRecovered;
     private long writes;
     private long syncedWrites;
@@ -87,6 +92,23 @@ final class WriteAheadLog {
         recoveryHandlers.put(Json.typeOf(type), json -> handler.accept(Json.MAPPER.readValue(json, type)));
     }
 
+    /** Sets how the JSON of such a record is converted, if the file has format 1. */
+    void upgradeFromFormat1(Class<? extends Record> type, UnaryOperator<String> upgrade) {
+        upgrades.put(Json.typeOf(type), upgrade);
+    }
+
+    /** Refuses a file of an unknown format, and lets one of format 1 be upgraded as it is read. */
+    private void readHeader(String text) {
+        if (text.startsWith(FORMAT_1_HEADER)) {
+            upgrades.forEach((type, upgrade) -> {
+                Consumer<String> handler = recoveryHandlers.get(type);
+                recoveryHandlers.put(type, json -> handler.accept(upgrade.apply(json)));
+            });
+        } else if (!text.startsWith(HEADER)) {
+            throw unreadable("it does not begin with \"" + HEADER.strip() + "\"");
+        }
+    }
+
     // tag::recover[]
     /** Passes each record to its handler, in order. A node must call this first. */
     void recover() {
@@ -94,9 +116,7 @@ final class WriteAheadLog {
             disk.replace(file, HEADER.getBytes(ISO_8859_1));
         }
         String text = new String(disk.read(file), ISO_8859_1);
-        if (!text.startsWith(HEADER)) {
-            throw unreadable("it does not begin with \"" + HEADER.strip() + "\"");
-        }
+        readHeader(text);
         int endOfLastLine = text.lastIndexOf('\n') + 1;
         List<String> lines = text.substring(0, endOfLastLine).lines().toList();
         for (int number = 2; number <= lines.size(); number++) { // Line 1 is the header.

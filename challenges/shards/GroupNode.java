@@ -19,6 +19,7 @@ import node.Loop;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.POJONode;
 
 /**
  * The Raft of stage 8 as a part. The nodes form groups of three, and each group replicates a state machine of its own.
@@ -38,9 +39,9 @@ abstract class GroupNode extends SnapshotNode {
     /** These hold across all groups. Those in {@code invariants} hold within this node's group. */
     final Invariants clusterInvariants = new Invariants(this);
 
-    private final CommandHandlers commandHandlers = new CommandHandlers();
-    private final StateParts stateParts = new StateParts();
-    private final Map<Command, Loop.Await<Record>> awaitedReplies = new HashMap<>();
+    private final CommandHandlers commandHandlers;
+    private final StateParts stateParts;
+    private final Map<Command, Loop.Await<Result>> awaitedResults = new HashMap<>();
 
     /** By group, the position among its members of the one that last replied as its leader. */
     private final Map<Integer, Integer> knownLeaders = new HashMap<>();
@@ -48,8 +49,24 @@ abstract class GroupNode extends SnapshotNode {
     private final Condition attemptEnded = new Condition(this);
 
     GroupNode() {
+        var state = new GroupState();
+        super(state);
+        state.afterRestore = this::showState;
+        stateParts = state.parts;
+        commandHandlers = state.handlers;
+        commandHandlers.runOn(this, () -> lastApplied);
+        on(Read.class, request -> new ReadOk(read(request.key())));
+        on(Write.class, request -> {
+            execute(Operation.of("write", request.key(), request.value()));
+            return new WriteOk();
+        });
+        on(Cas.class, request -> {
+            execute(Operation.of("cas", request.key(), request.from(), request.to()));
+            return new CasOk();
+        });
         whenInitialised(() -> {
-            requireReadableLog();
+            commandHandlers.requireReadable(
+                    log, command -> isOfGroup(command) ? Optional.of(command.operation()) : Optional.empty());
             invariants = clusterInvariants.within("group " + group());
             hints.label("group", Integer.toString(group()));
             showState();
@@ -166,66 +183,75 @@ abstract class GroupNode extends SnapshotNode {
             throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, id() + " is not the leader");
         }
         requireRoomInLog();
-        JsonNode json = CommandHandlers.toJson(request);
-        var operation = Operation.of(Json.typeOf(request.getClass()), json);
+        Operation operation = CommandHandlers.toOperation(request);
         var command = new Command(SESSION_PREFIX + currentTerm, log.lastIndex() + 1, operation);
 
-        Loop.Await<Record> reply = promise();
-        awaitedReplies.put(command, reply);
+        Loop.Await<Result> result = promise();
+        awaitedResults.put(command, result);
         append(new RaftLog.Entry(currentTerm, Optional.of(command)));
-        if (!applied.await(() -> !awaitedReplies.containsKey(command), COMMIT_TIMEOUT)) {
-            awaitedReplies.remove(command);
+        if (!applied.await(() -> !awaitedResults.containsKey(command), COMMIT_TIMEOUT)) {
+            awaitedResults.remove(command);
             throw new RpcError(RpcError.TIMEOUT, "not committed yet");
         }
-        return (R) reply.get();
+        return (R) ((POJONode) result.get().valueOrThrow()).getPojo();
     }
 
-    /** A group has no key-value store, so it refuses the {@code read}, {@code write} and {@code cas} of stage 8. */
+    /** A group has no key-value store, so a subclass must route {@code read}, {@code write} and {@code cas}. */
     @Override
     JsonNode execute(Operation operation) {
         throw new RpcError(RpcError.NOT_SUPPORTED, "no handler for type \"" + operation.name() + "\"");
     }
 
-    /** Stops a node whose code does not fit its log at once, before it votes or writes. */
-    private void requireReadableLog() {
-        for (long index = log.firstIndex(); index <= log.lastIndex(); index++) {
-            Optional<Command> command = log.get(index).command();
-            if (command.isPresent() && command.get().session().startsWith(SESSION_PREFIX)) {
-                requestIn(index, command.get());
-            }
-        }
-    }
-
-    private Record requestIn(long index, Command command) {
-        Operation operation = command.operation();
-        return commandHandlers.read(
-                index, operation.name(), operation.arguments().getFirst());
-    }
-
     @Override
     void applyCommand(Command command) {
-        if (List.of("read", "write", "cas").contains(command.operation().name())) {
-            return; // A stored log may have these requests of stage 8. They never had an effect on a group.
+        if (!isOfGroup(command)) {
+            return;
         }
-        Record request = requestIn(lastApplied, command);
-        Optional<Loop.Await<Record>> caller = Optional.ofNullable(awaitedReplies.remove(command));
-        try {
-            Record reply = commandHandlers.apply(request, this);
-            caller.ifPresent(waiting -> waiting.complete(reply));
-        } catch (RpcError refusal) {
-            caller.ifPresent(waiting -> waiting.fail(refusal));
-        }
+        Result result = stateMachine.apply(command.operation());
+        Optional.ofNullable(awaitedResults.remove(command)).ifPresent(caller -> caller.complete(result));
         showState();
     }
 
-    @Override
-    List<KeyValueStore.Pair> saveState() {
-        return stateParts.save();
+    /** A stored log may have these requests of stage 8. They never had an effect on a group. */
+    private static boolean isOfGroup(Command command) {
+        return !List.of("read", "write", "cas").contains(command.operation().name());
     }
 
-    @Override
-    void restoreState(List<KeyValueStore.Pair> pairs) {
-        stateParts.restore(pairs);
-        showState();
+    /** A group's state machine: the handlers of its commands, and the fields that they change. */
+    private static final class GroupState implements StateMachine {
+        private final CommandHandlers handlers = new CommandHandlers();
+        private final StateParts parts = new StateParts();
+        private Runnable afterRestore;
+
+        /** A result is neither stored nor sent, so it holds the reply itself, and not its JSON. */
+        @Override
+        public Result apply(Operation operation) {
+            try {
+                return new Result(Result.Outcome.OK, new POJONode(handlers.apply(operation)));
+            } catch (RpcError refusal) {
+                return Result.refusal(refusal.code(), refusal.getMessage());
+            } catch (StackOverflowError e) {
+                throw CommandHandlers.failureOfThisJvm(operation, e);
+            }
+        }
+
+        /** A snapshot replaces the log, so its text must read back equal. */
+        @Override
+        public String save() {
+            Map<String, Record> records = parts.records();
+            String text = StateParts.toText(records);
+            Map<String, Record> readBack = parts.readBack(text);
+            // Each test can raise a false alarm: the first for an array, and the second for a reordered set.
+            if (!readBack.equals(records) && !StateParts.toText(readBack).equals(text)) {
+                throw StateParts.unsavable("it changes when it is read back");
+            }
+            return text;
+        }
+
+        @Override
+        public void restore(String saved) {
+            parts.restore(saved);
+            afterRestore.run();
+        }
     }
 }

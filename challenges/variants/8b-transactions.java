@@ -37,9 +37,13 @@ final class SerializableNode extends ReplicationNode {
     }
 
     @Override
-    Result apply(Operation operation) {
+    void applyCommand(Command command) {
+        sessions.applyOnce(command, this::apply);
+    }
+
+    private Result apply(Operation operation) {
         if (!operation.name().equals("txn")) {
-            return super.apply(operation);
+            return store.apply(operation);
         }
         Txn request = Json.MAPPER.treeToValue(operation.arguments().getFirst(), Txn.class);
         var results = new ArrayList<Op>();

@@ -59,9 +59,12 @@ final class SwitchingNode extends MembershipNode {
 
     /** The list belongs to no index of the log, and so to no snapshot. */
     @Override
-    List<KeyValueStore.Pair> saveState() {
-        return store.snapshot();
+    Configuration saveMembers() {
+        return Configuration.initial(List.of());
     }
+
+    @Override
+    void restoreMembers(Configuration saved) {}
 
     @Override
     void main() {

@@ -17,7 +17,7 @@ final class LogCompaction implements Scenario {
                 "challenges/8d.java",
                 3,
                 ofMillis(2),
-                List.of("commitIndex", "store.values", "log.lastIncludedIndex", "log.entries"));
+                List.of("commitIndex", "store.values", "log.lastIncludedIndex"));
     }
 
     @Override
@@ -29,10 +29,12 @@ final class LogCompaction implements Scenario {
             raft.write("n0", 1, index);
         }
         cluster.runFor(ofMillis(70));
+        showSizes(cluster, inspector);
 
         narration.step("Clients have been overwriting key 1 for a while. Now n2 crashes, and a client writes 49.");
         cluster.crash("n2");
         raft.write("n0", 1, 49);
+        showSizes(cluster, inspector);
         narration
                 .observe(inspector.elements("n0", "log.entries").size())
                 .both(49, "The leader, n0, has 49 log entries for a single value.");
@@ -42,6 +44,7 @@ final class LogCompaction implements Scenario {
         long sizeBefore = fileSize(cluster, "n0");
         raft.write("n0", 1, 50);
         cluster.runFor(ofMillis(60));
+        showSizes(cluster, inspector);
         narration
                 .observe(inspector.nodesWith("log.lastIncludedIndex", "50"))
                 .firstAttempt(List.of(), "The nodes keep all 50 entries.")
@@ -56,6 +59,7 @@ final class LogCompaction implements Scenario {
         raft.write("n0", 1, 51);
         cluster.restart("n2");
         cluster.runUntil(() -> inspector.field("n2", "store.values[1]").equals("51"), ofSeconds(1));
+        showSizes(cluster, inspector);
         narration
                 .observe(inspector.hasSent("n0", "install_snapshot"))
                 .ask("Will n0 send n2 every entry that it has missed?", sentSnapshot -> !sentSnapshot)
@@ -65,6 +69,17 @@ final class LogCompaction implements Scenario {
                 .observe(inspector.elements("n2", "log.entries").size())
                 .firstAttempt(51, "n2 applies all 51 to rebuild one value.")
                 .solution(1, "After that, n2 needs only one entry to catch up.");
+    }
+
+    /** Fifty entries are too many to draw, so labels give their number and the size of the file. */
+    private static void showSizes(Cluster<Node> cluster, Inspector inspector) {
+        for (String node : cluster.nodeIds()) {
+            if (cluster.isRunning(node)) {
+                int entries = inspector.elements(node, "log.entries").size();
+                cluster.label(node, "entries", Integer.toString(entries));
+                cluster.label(node, "file", fileSize(cluster, node) + " bytes");
+            }
+        }
     }
 
     private static long fileSize(Cluster<Node> cluster, String node) {

@@ -3,6 +3,7 @@
 package node;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
@@ -55,6 +56,16 @@ public final class Json {
     /** Converts a tree to a record, which shares nothing with the tree. */
     public static <R extends Record> R fromTree(JsonNode json, Class<R> record) {
         return MAPPER.treeToValue(json, record);
+    }
+
+    /** Like {@link #fromTree}, for data that other code may have stored: an unknown field must be empty. */
+    public static <R extends Record> R fromStoredTree(JsonNode json, Class<R> record) {
+        return StoredRecords.read(json, record);
+    }
+
+    /** Reads a stored JSON object whose fields are records of the given types. An unknown field must be empty. */
+    public static Map<String, Record> readStoredParts(String text, Map<String, Class<? extends Record>> types) {
+        return StoredRecords.readParts(text, types);
     }
 
     /** Returns a cache of a mapper's readers, by the type that they read. */

@@ -6,7 +6,7 @@
 //SOURCES NodeContext.java Notice.java NullComponent.java ObservedMapper.java Observers.java OpenRequests.java
 //SOURCES OtherThreads.java Parallel.java RealTimeLoop.java RecordCreation.java Remedies.java Request.java
 //SOURCES RequestLimits.java ResettableTimer.java RoundTrips.java RpcError.java SharedEnumTexts.java
-//SOURCES Decimals.java DurableFiles.java FatalError.java MinimumSize.java ServesClients.java
+//SOURCES Decimals.java DurableFiles.java FatalError.java MinimumSize.java ServesClients.java StoredRecords.java
 //SOURCES SimulatorHints.java Stdio.java Storage.java TimerPurpose.java TimerTask.java Timers.java
 
 /**
@@ -36,7 +36,7 @@
  * <p>A {@code Driver} connects a node to the world, with a {@code Loop}, {@code Message}, {@code Storage} and
  * {@code TimerPurpose}. The simulator has its own. That of a process is {@code Stdio}, with {@code RealTimeLoop},
  * {@code LineReader}, {@code FileStorage}, {@code DataDirectory}, {@code MinimumSize} and {@code DurableFiles}. The
- * stores compare values with {@code Decimals}.
+ * stores compare values with {@code Decimals}, and Raft reads its files with {@code StoredRecords}.
  *
  * <h2>Machinery that you can skip</h2>
  *

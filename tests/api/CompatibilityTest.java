@@ -33,8 +33,11 @@ class CompatibilityTest {
                     "8d",
                     "raft/CommandHandlers",
                     "raft/LogSizes",
+                    "raft/OldSnapshots",
+                    "raft/QuorumCheck",
                     "raft/SnapshotTransfers",
-                    "raft/StateParts")
+                    "raft/StateParts",
+                    "raft/Timeouts")
             .map(stage -> Path.of("challenges", stage + ".java"))
             .toList();
 

@@ -13,8 +13,11 @@ import bench.source.SourceProblem;
 import bench.support.Folders;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -26,7 +29,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import node.Json;
 import node.RpcError;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +51,23 @@ class ServiceProcessesTest {
     private static final List<String> NODES = List.of("n0", "n1", "n2");
     private static final int CLIENTS = 12;
     private static final int REQUESTS_PER_PHASE = 300;
+
+    /** The library is not on the tests' class path, so they reach its client through this class. */
+    private static final String ADDER = """
+        public class Adder implements java.util.function.LongUnaryOperator {
+            private final ServiceClient client;
+
+            public Adder(java.util.List<String> addresses) {
+                client = new ServiceClient(addresses, java.time.Duration.ofMinutes(5));
+            }
+
+            @Override
+            public long applyAsLong(long delta) {
+                return client.call(new Total.Plus(delta)).sum();
+            }
+        }
+        """;
+
     private static final String MAIN = """
         class Main {
             void main(String[] arguments) {
@@ -66,13 +87,11 @@ class ServiceProcessesTest {
 
     @BeforeEach
     void compile() throws IOException, SourceProblem {
-        compile(UnaryOperator.identity());
-    }
-
-    private void compile(UnaryOperator<String> edit) throws IOException, SourceProblem {
         NodeSource service = NodeSource.read(Path.of("tests/raft/nodes/total-service.java"));
         var sources = new ArrayList<>(service.companions());
-        sources.add(new NodeSource(service.file(), edit.apply(service.text()) + MAIN));
+        sources.add(new NodeSource(service.file(), service.text() + MAIN));
+        sources.add(NodeSource.read(Path.of("challenges/raft/ServiceClient.java")));
+        sources.add(new NodeSource(Path.of("Adder.java"), ADDER));
         Path classes = Files.createDirectories(folder.resolve("classes"));
         for (var type :
                 Compilation.of(sources, System.getProperty("java.class.path")).entrySet()) {
@@ -130,32 +149,44 @@ class ServiceProcessesTest {
     }
 
     @Test
-    void aStackOverflowStopsTheLeaderAndRepairedCodeLosesNothing()
-            throws IOException, InterruptedException, SourceProblem {
+    void aStackOverflowFailsOnlyItsRequest() throws IOException {
         for (String id : NODES) {
             start(id);
         }
         postUntilServed(0, "{\"type\":\"read\"}");
-        plus(0, 10);
-        String leader =
-                postUntilServed(0, "{\"type\":\"status\"}").get("leader").asString();
 
-        assertThrows(RpcError.class, () -> plus(NODES.indexOf(leader), -3));
+        assertEquals(
+                RpcError.CRASH, assertThrows(RpcError.class, () -> plus(0, -3)).code());
 
-        assertEquals(1, processes.get(leader).waitFor());
-        String log = Files.readString(folder.resolve(leader + ".log"));
-        assertTrue(log.contains("the handler of plus threw") && log.contains("at Total.plus("), log);
+        assertEquals(10, plus(1, 10));
+        String log = Files.readString(folder.resolve("n0.log"));
+        assertTrue(log.contains("the handler of plus overflowed the stack") && log.contains("Total.plus("), log);
+    }
 
-        for (String id : NODES) {
-            kill(id);
-        }
-        compile(code -> code.replace("return plus(request);", ""));
+    @Test
+    void aSharedClientAppliesEachRequestOnceWhileNodesAreKilled()
+            throws IOException, InterruptedException, ReflectiveOperationException {
         for (String id : NODES) {
             start(id);
         }
+        List<String> addresses =
+                IntStream.range(0, 3).mapToObj(n -> "127.0.0.1:" + (port + n)).toList();
+        try (var classes =
+                new URLClassLoader(new URL[] {folder.resolve("classes").toUri().toURL()})) {
+            Constructor<?> constructor = classes.loadClass("Adder").getConstructor(List.class);
+            var adder = (LongUnaryOperator) constructor.newInstance(addresses);
+            try (var clients = new RecordingClients<Long>(CLIENTS, _ -> 0L, (_, _) -> adder.applyAsLong(1))) {
+                killInTurn(NODES, clients);
+                clients.stop();
 
-        JsonNode total = postUntilServed(0, "{\"type\":\"read\"}");
-        assertEquals(7, total.get("sum").longValue(), "10 and -3 were committed, and each takes effect once");
+                List<Op<Long>> ops = clients.history().ops();
+                assertFalse(ops.stream().anyMatch(op -> op.type() == Op.Type.INFO || op.type() == Op.Type.FAIL));
+                assertEachAppliedOnce(ops);
+            }
+            assertEquals(
+                    1001,
+                    assertThrows(RpcError.class, () -> adder.applyAsLong(-1)).code());
+        }
     }
 
     /** The other two must serve while a node is down, so each of them is a member. */

@@ -26,11 +26,12 @@ import workshop.Setup;
 @Isolated
 class JobQueuePageTest {
     private static final Path EXAMPLE = Path.of("tests/raft/nodes/jobs");
+    private static final String DIFFERS = "after the same requests";
     private static final Pattern SHOWN_FAILURE =
             Pattern.compile("^\\[source\\.failure,console]\n----\n(.*?)^----$", Pattern.MULTILINE | Pattern.DOTALL);
 
     /** @param listing which of the page's failures shows it, from 1, or 0 for none */
-    record Mistake(String name, String right, String wrong, int listing) {
+    record Mistake(String name, String right, String wrong, String message, int listing) {
         @Override
         public String toString() {
             return name;
@@ -43,16 +44,19 @@ class JobQueuePageTest {
     static List<Mistake> mistakes() {
         return Matrix.named(
                 List.of(
-                        new Mistake("wall clock", "request.text(), now()", "request.text(), Instant.now()", 1),
-                        new Mistake("forgotten field", "lastId = saved.lastId();", "", 2),
-                        new Mistake("randomness", "lastId++;", "lastId += new java.util.Random().nextInt(1, 9);", 0),
-                        new Mistake("old state", "jobs.clear();", "", 0),
+                        new Mistake("wall clock", "request.text(), now()", "request.text(), Instant.now()", DIFFERS, 2),
+                        new Mistake("forgotten field", "lastId = saved.lastId();", "", "`lastId` keeps", 0),
                         new Mistake(
-                                "identity hashes",
-                                "= jobs.values().stream()",
-                                "= byIdentity(jobs.values()).stream()",
-                                0)),
-                "wall clock");
+                                "randomness",
+                                "lastId++;",
+                                "lastId += new java.util.Random().nextInt(1, 9);",
+                                DIFFERS,
+                                0),
+                        new Mistake("old state", "jobs.clear();", "", "`jobs` keeps", 1),
+                        new Mistake("no lease", "now().plus(TIME_TO_FINISH)", "now()", "0 passed", 0),
+                        new Mistake("identity hashes", "= jobs.values()", "= byIdentity(jobs.values())", DIFFERS, 0)),
+                "wall clock",
+                "old state");
     }
 
     private CommandResult test(String service, String... options) throws IOException {
@@ -88,7 +92,7 @@ class JobQueuePageTest {
         CommandResult result = test(wrong.replace("private long lastId;", "private long lastId;" + helper));
 
         assertEquals(ExitCodes.FAIL, result.exit(), result.output());
-        assertTrue(result.output().contains("differs from a replica that applied the same requests"), result.output());
+        assertTrue(result.output().contains(mistake.message()), result.output());
         if (mistake.listing() > 0) {
             assertPageShows(mistake.listing(), result.output());
         }

@@ -135,7 +135,7 @@ class RaftScenariosTest {
 
     @ParameterizedTest
     @CsvSource({
-        "format 1, format 2, it does not begin with",
+        "format 2, format 3, it does not begin with",
         "voted_for, voted_fox, the checksum is wrong in line 2. Do not edit"
     })
     void aNodeDoesNotStartFromAFileThatItCannotTrust(String from, String to, String reason) {

@@ -79,7 +79,7 @@ public record EditedSolution(Path main, Map<Path, String> texts) {
 
     /** No task requires the step-down, and the election that follows it can hide another bug. */
     public EditedSolution withoutStepDown() {
-        return replacing("checkQuorum();", "scheduleQuorumCheck();");
+        return replacing("quorumCheck.checkIfDue();", "");
     }
 
     /** Leaves the judge only what clients see. */

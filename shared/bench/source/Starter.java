@@ -112,7 +112,7 @@ public enum Starter {
     public static final String DECISION_INVARIANT = "decision on ";
 
     public static final String FILE = "raft.wal";
-    public static final String FILE_HEADER = "write-ahead log, format 1";
+    public static final String FILE_HEADER = "write-ahead log, format ";
     public static final Pattern SAVED_ENTRY =
             Pattern.compile("\\w+ log_entry \\{\"index\":(\\d{1,18}),\"entry\":\\{\"term\":(\\d{1,18}),");
     public static final Pattern SAVED_VOTE =
@@ -126,8 +126,11 @@ public enum Starter {
     static final Set<String> TERM_LOOKUPS = Set.of("matches", "termAt");
     static final Pattern APPLIES_COMMAND = Pattern.compile(".*GroupNode\\.applyCommand\\(L[^;]*;\\)V");
 
-    /** How that method calls a command's handler. A workspace keeps the {@code GroupNode} that it was given. */
-    static final Set<String> HANDLER_CALLS = Set.of("CommandHandlers.apply", "java/util/function/Function.apply");
+    /** Runs a command's handler, and returns its reply. */
+    static final String HANDLER_CALL = "CommandHandlers.apply";
+
+    /** A workspace keeps the {@code GroupNode} that it was given, whose {@code applyCommand} may call a handler itself. */
+    static final String DIRECT_HANDLER_CALL = "java/util/function/Function.apply";
 
     /** Code with any of these classes may build on a starter. */
     static final List<Starter> TYPICAL_CLASSES = List.of(REQUEST_VOTE, REQUEST_VOTE_REPLY, ROLE, RAFT_LOG);

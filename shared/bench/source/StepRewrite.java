@@ -102,7 +102,8 @@ final class StepRewrite implements CodeTransform {
             String method = nameOf(invoked);
             if (CONTAINER_CHANGE.matcher(method).matches()) {
                 call(code, "changedContainer");
-            } else if (appliesCommand && Starter.HANDLER_CALLS.contains(method)) {
+            } else if (method.equals(Starter.HANDLER_CALL)
+                    || (appliesCommand && method.equals(Starter.DIRECT_HANDLER_CALL))) {
                 call(code.dup(), "replied", CD_Object);
             }
         } else if (mayStoreMatchIndex(element)) {

@@ -39,7 +39,7 @@ final class SavedState implements Log {
             vote = String.valueOf(record.group(2));
         } else if (record.usePattern(Starter.SAVED_SNAPSHOT).lookingAt()) {
             startAfter(positionIn(record));
-        } else if (!line.equals(Starter.FILE_HEADER) && otherRecord.isEmpty()) {
+        } else if (!line.startsWith(Starter.FILE_HEADER) && otherRecord.isEmpty()) {
             boolean hasType = record.usePattern(ANY_RECORD).lookingAt();
             otherRecord = Optional.of(hasType ? Starter.classNameOf(record.group(1)) : "text");
         }

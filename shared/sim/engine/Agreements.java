@@ -6,21 +6,13 @@ import node.Json;
 import sim.event.Disagreement;
 import sim.runtime.NodeEnded;
 import text.Durations;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Checks the calls of {@link node.Invariants#agree}: each name has one value for the whole run. */
 final class Agreements {
     private static final int MAX_SHOWN_CHARACTERS = 200;
-
-    /** How the names of a replicated service's invariants begin. */
-    private static final String OF_REPLICAS = "the replicas' ";
-
-    private static final String REPLICAS_DIFFER = """
-        differs from a replica that applied the same requests. The usual causes are:
-          - a handler reads the wall clock instead of now(), or uses randomness
-          - the snapshot lacks a field, or restoring it keeps some of the old state
-          - the order of a HashMap or HashSet matters (use a TreeMap or TreeSet)
-        It\s\
-        """;
 
     private record Declaration(String node, String json, long timeNanos) {}
 
@@ -28,7 +20,25 @@ final class Agreements {
 
     /** Parses only texts that differ, which they may do merely in the order of an object's fields. */
     private static boolean isSameValue(String json, String other) {
-        return json.equals(other) || Json.MAPPER.readTree(json).equals(Json.MAPPER.readTree(other));
+        return json.equals(other) || parse(json).equals(parse(other));
+    }
+
+    private static JsonNode parse(String json) {
+        return withTextsParsed(Json.MAPPER.readTree(json));
+    }
+
+    /** A field's text may be JSON itself, as the state in a snapshot is. The order of its fields does not count either. */
+    private static JsonNode withTextsParsed(JsonNode json) {
+        if (json instanceof ObjectNode object) {
+            object.properties().forEach(field -> field.setValue(withTextsParsed(field.getValue())));
+        } else if (json.isString() && json.stringValue().matches("(?s)[\\[{].*")) {
+            try {
+                return Json.MAPPER.readTree(json.stringValue());
+            } catch (JacksonException _) {
+                return json;
+            }
+        }
+        return json;
     }
 
     /** Throws {@link NodeEnded} if any node has declared another value for {@code name}. */
@@ -36,10 +46,9 @@ final class Agreements {
         var declaration = new Declaration(node, json, nowNanos);
         Declaration first = firstDeclarations.putIfAbsent(name, declaration);
         if (first != null && !isSameValue(first.json(), json)) {
-            var values = Disagreement.of(
-                    Json.MAPPER.readTree(first.json()), Json.MAPPER.readTree(json), MAX_SHOWN_CHARACTERS);
+            var values = Disagreement.of(parse(first.json()), parse(json), MAX_SHOWN_CHARACTERS);
             throw new NodeEnded(
-                    (name.startsWith(OF_REPLICAS) ? REPLICAS_DIFFER : "") + "broke the invariant \"" + name + "\": "
+                    "broke the invariant \"" + name + "\": "
                             + describe(first, values.describe(values.first())) + ", but "
                             + describe(declaration, values.describe(values.second())),
                     NodeEnded.Reason.INVARIANT);

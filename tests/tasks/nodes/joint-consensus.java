@@ -15,11 +15,9 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import node.Condition;
-import node.Json;
 import node.Request;
 import node.RpcError;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.StringNode;
 
 /**
  * Stage 8e with <i>joint consensus</i> (section 6 of the Raft paper).
@@ -37,9 +35,6 @@ class JointConsensusNode extends SnapshotNode {
     /** Long enough for the leader to bring a learner up to date, and to commit both entries. */
     private static final Duration CHANGE_TIMEOUT =
             ATTEMPT_TIMEOUT.multipliedBy(CATCH_UP_ROUNDS).plus(COMMIT_TIMEOUT);
-
-    private static final String SNAPSHOT_KEY = "raft configuration";
-    private static final String JOINT_SNAPSHOT_KEY = "raft joint configuration";
 
     record AddMember(String node) implements Request<AddMemberOk> {}
 
@@ -345,32 +340,23 @@ class JointConsensusNode extends SnapshotNode {
         }
     }
 
+    /** A snapshot has room for one configuration, so it waits for the end of a change. */
     @Override
-    List<KeyValueStore.Pair> saveState() {
-        var pairs = new ArrayList<>(super.saveState());
-        if (committedJoint != null) {
-            JsonNode joint = Json.MAPPER.valueToTree(committedJoint);
-            pairs.add(new KeyValueStore.Pair(StringNode.valueOf(JOINT_SNAPSHOT_KEY), joint));
+    void takeSnapshot() {
+        if (committedJoint == null) {
+            super.takeSnapshot();
         }
-        pairs.add(new KeyValueStore.Pair(StringNode.valueOf(SNAPSHOT_KEY), committed.toJson()));
-        return pairs;
     }
 
     @Override
-    void restoreState(List<KeyValueStore.Pair> saved) {
-        var pairs = new ArrayList<>(saved);
-        if (endsWith(pairs, SNAPSHOT_KEY)) {
-            committed = Configuration.fromJson(pairs.removeLast().value());
-        }
+    Configuration saveMembers() {
+        return committed;
+    }
+
+    @Override
+    void restoreMembers(Configuration saved) {
+        committed = saved;
         committedJoint = null;
-        if (endsWith(pairs, JOINT_SNAPSHOT_KEY)) {
-            committedJoint = Json.MAPPER.treeToValue(pairs.removeLast().value(), Joint.class);
-        }
-        super.restoreState(pairs);
-    }
-
-    private static boolean endsWith(List<KeyValueStore.Pair> pairs, String key) {
-        return !pairs.isEmpty() && pairs.getLast().key().equals(StringNode.valueOf(key));
     }
 
     @Override

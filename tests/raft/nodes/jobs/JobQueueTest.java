@@ -1,10 +1,11 @@
 package jobs;
 
 import static java.time.Duration.ofSeconds;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.HashMap;
 import junit.SimulationTest;
 import org.junit.jupiter.api.Test;
 import raft.ServiceNode;
@@ -27,19 +28,27 @@ class JobQueueTest {
     }
 
     @SimulationTest(seeds = 5)
-    void replicasStayEqual(Simulator simulator) {
+    void noTwoWorkersHoldAJobAtOnce(Simulator simulator) {
         Cluster<ServiceNode> cluster = simulator.cluster(3, () -> new ServiceNode(new JobQueue()));
         cluster.inject(RandomFaults.of(Fault.CRASH, Fault.PARTITION, Fault.LOSS), ofSeconds(60));
+        var held = new ArrayDeque<Long>();
+        var deadlines = new HashMap<Long, Instant>();
+
         Load load = cluster.startLoad(30, number -> switch (number % 3) {
             case 0 -> new JobQueue.Add("job " + number);
             case 1 -> new JobQueue.Take();
-            default -> new JobQueue.Finish(simulator.random().nextLong(1 + number / 3));
+            default -> held.isEmpty() ? new JobQueue.Take() : new JobQueue.Finish(held.remove());
         });
+        load.onReply(
+                JobQueue.Take.class,
+                (_, reply) -> reply.job().ifPresent(job -> {
+                    Instant earlier = deadlines.put(job.id(), job.hiddenUntil());
+                    assertTrue(earlier == null || !job.hiddenUntil().isBefore(earlier.plusSeconds(30)));
+                    held.add(job.id());
+                }));
         cluster.runFor(ofSeconds(70));
         load.stop();
 
-        long id = cluster.client("n0").call(new JobQueue.Add("first")).id();
-        assertEquals(
-                id + 1, cluster.client("n1").call(new JobQueue.Add("second")).id());
+        assertTrue(deadlines.size() > 100);
     }
 }

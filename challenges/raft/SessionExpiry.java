@@ -1,0 +1,59 @@
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Removes the sessions that have been idle for a while, by the service's time, so that all replicas do it at the same
+ * entry (section 6.3 of Ongaro's dissertation).
+ *
+ * <p>A retry from a removed session looks like the first request of a new one. To tell them apart, each request names
+ * an index that was committed before its first copy was sent. A session that has run it was last used after that index.
+ * So the request is new unless a session with such a late use has been removed.
+ */
+final class SessionExpiry {
+    private static final String PART = "#sessions, format 1";
+
+    private record Use(long index, Instant time) {}
+
+    /** A change to this record needs a new format number in {@link #PART}. */
+    private record Saved(Map<String, Use> lastUses, long lastRemovedUse) {}
+
+    private final SessionTable table;
+    private final Map<String, Use> lastUses = new TreeMap<>();
+
+    /** The highest index at which a session was used that has since been removed. */
+    private long lastRemovedUse;
+
+    SessionExpiry(SessionTable table, StateParts parts) {
+        this.table = table;
+        parts.add(PART, Saved.class, () -> new Saved(lastUses, lastRemovedUse), saved -> {
+            lastUses.clear();
+            lastUses.putAll(saved.lastUses());
+            lastRemovedUse = saved.lastRemovedUse();
+        });
+    }
+
+    /** @param sentAfter an index that was committed before the request was first sent */
+    boolean mayHaveExpired(String session, long sentAfter) {
+        return !lastUses.containsKey(session) && sentAfter < lastRemovedUse;
+    }
+
+    void used(String session, long index, Instant time) {
+        lastUses.put(session, new Use(index, time));
+    }
+
+    void removeIdleSessions(long index, Instant now) {
+        Map<String, SessionTable.Latest> sessions = table.snapshot();
+        for (String session : List.copyOf(sessions.keySet())) {
+            Use last = lastUses.computeIfAbsent(session, _ -> new Use(index, now)); // A snapshot of format 1 has none.
+            if (Duration.between(last.time(), now).compareTo(Sessions.LIFETIME) > 0) {
+                lastRemovedUse = Math.max(lastRemovedUse, last.index());
+                lastUses.remove(session);
+                sessions.remove(session);
+            }
+        }
+        table.restore(sessions);
+    }
+}
