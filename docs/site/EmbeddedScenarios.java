@@ -77,6 +77,11 @@ final class EmbeddedScenarios {
         return new PuzzleFiles(recordings.path("puzzles")).firstAttempt(paragraph.attr("data-puzzle"));
     }
 
+    /** Returns the fewest moves that break a puzzle's first attempt. */
+    List<String> winningMoves(Element paragraph) {
+        return new PuzzleFiles(recordings.path("puzzles")).winningMoves(paragraph.attr("data-puzzle"));
+    }
+
     /** Gives each column of a slider's table the stage's limit, if it has one. */
     private static void addLimits(Document page, JsonNode limits) {
         Map<String, String> namesByHeading = Map.of(

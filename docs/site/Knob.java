@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jsoup.nodes.Document;
 import score.Constant;
 import score.TunedNode;
 
@@ -95,6 +96,12 @@ public record Knob(
                 .matcher(text)
                 .results()
                 .toList();
+    }
+
+    /** Tells {@code knob.js} which file has the value at which the slider starts. */
+    void nameFileIn(Document html) {
+        html.select(".knob-runs")
+                .attr("data-file", designs.getFirst().file.getFileName().toString());
     }
 
     /** Returns the table of the measured runs. */

@@ -2,8 +2,11 @@ package site;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.jsoup.nodes.Element;
@@ -58,6 +61,33 @@ record PuzzleFiles(JsonNode puzzles) {
         Element code = listing.appendElement("div").addClass("content").appendElement("pre");
         code.html(Highlighter.highlight(text.toString().strip(), "java"));
         return listing;
+    }
+
+    /** Returns the fewest moves that break a puzzle's first design, in the words of the player's buttons. */
+    List<String> winningMoves(String name) {
+        record Walk(int position, List<String> moves) {}
+        JsonNode graph = puzzles.get(name).at("/page/designs/0/graph");
+        var queue = new ArrayDeque<>(List.of(new Walk(0, List.of())));
+        var reached = new HashSet<>(List.of(0));
+        while (true) { // Every first attempt can be broken.
+            Walk walk = queue.remove();
+            JsonNode position = graph.get("positions").get(walk.position);
+            if (position.hasNonNull("verdict")) {
+                return walk.moves;
+            }
+            for (int choice = 0; choice < position.get("next").size(); choice++) {
+                int next = position.get("next").get(choice).asInt();
+                boolean isNew = reached.add(next);
+                if (isNew) {
+                    JsonNode move = graph.get("moves")
+                            .get(position.get("moves").get(choice).asInt());
+                    var moves = new ArrayList<>(walk.moves);
+                    moves.add(move.get("action").asString() + " ("
+                            + move.get("subject").asString() + ")");
+                    queue.add(new Walk(next, moves));
+                }
+            }
+        }
     }
 
     private List<JsonNode> pages() {

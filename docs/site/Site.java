@@ -102,6 +102,7 @@ public final class Site implements Publication {
         for (var page : pages.entrySet()) {
             reports.link(page.getKey().source(), page.getValue());
             scenarios.embed(page.getKey(), page.getValue());
+            Knob.of(root, page.getKey()).ifPresent(knob -> knob.nameFileIn(page.getValue()));
         }
         SlideDeck.of(root, pages, scenarios).forEach((name, deck) -> files.put(name, bytes(deck)));
         files.putAll(reports.pages());

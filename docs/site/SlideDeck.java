@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
+import org.jsoup.nodes.Entities;
+import org.jsoup.select.Elements;
 import workshop.exercise.Catalog;
 
 /**
@@ -18,6 +20,9 @@ import workshop.exercise.Catalog;
  * its target: a drawing, a listing, a table, a subsection with a command and its output, or a puzzle or scenario in a
  * frame. An exercise in class ends with its duration, as in "(12 minutes)". The lists with the roles {@code goals} and
  * {@code summary} in the plan's section become the first and the last slide.
+ *
+ * <p>The notes belong to the step's first slide. Write {@code [.on-show]#...#} around those for a link's slide, once for
+ * each link in turn, and {@code [.on-do]#...#} around those for the exercise. A puzzle's notes list its winning moves.
  *
  * <p>Introduce a word before a slide uses it: write {@code [.context]#A _term_ is...#} before a question, or after a link.
  */
@@ -112,27 +117,42 @@ final class SlideDeck {
         if (list == null) {
             throw problem("add a list with the role [." + role + "] to its section");
         }
-        Element slide = addSlide(time, "", role);
+        Element slide = addSlide(time, role);
         slide.appendElement("h2").text(title);
         slide.appendChild(list.clone());
     }
 
     private void add(Step step) {
+        int firstSlide = deck.select("section").size();
+        Elements showNotes = step.notes.select(".on-show");
         if (step.ask.hasText()) {
-            addSlide(step, "question")
+            addSlide(step.time, "question")
                     .appendElement("h2")
                     .html(step.ask.select("p").html());
         }
-        for (Element link : step.show.select("a[href]")) {
-            addExhibit(step, link);
+        Elements links = step.show.select("a[href]");
+        for (int index = 0; index < links.size(); index++) {
+            addExhibit(step, links.get(index));
+            addNote(showNotes.eq(index).html());
         }
         if (step.exercise.hasText()) {
             addExercise(step);
+            addNote(step.notes.select(".on-do").html());
+        }
+        Element otherNotes = step.notes.clone();
+        otherNotes.select(".on-show, .on-do").remove();
+        deck.select(".notes").get(firstSlide).prepend(otherNotes.html());
+    }
+
+    /** Adds to the speaker's notes of the latest slide. */
+    private void addNote(String html) {
+        if (!html.isEmpty()) {
+            deck.select(".notes").last().appendElement("p").html(html);
         }
     }
 
     private void addExercise(Step step) {
-        Element slide = addSlide(step, "exercise");
+        Element slide = addSlide(step.time, "exercise");
         Matcher duration = DURATION.matcher(step.exercise.html());
         if (duration.find()) {
             slide.appendElement("p").addClass("duration").text(duration.group(1));
@@ -161,15 +181,18 @@ final class SlideDeck {
             addFigure(step, link, ": the code", players.firstAttempt(target));
         }
         if (target.is(".puzzle, .scenario")) {
-            Element frame = addSlide(step, "player").appendElement("iframe");
+            Element frame = addSlide(step.time, "player").appendElement("iframe");
             frame.attr("src", file + "?only=" + target.id()).attr("title", link.text());
+            if (target.is(".puzzle")) {
+                addNote(Entities.escape("To win: " + String.join(", then ", players.winningMoves(target))));
+            }
             return;
         }
         addFigure(step, link, "", target.is("h3") ? demonstration(target) : copyOf(target));
     }
 
     private void addFigure(Step step, Element link, String titleSuffix, Element content) {
-        Element slide = addSlide(step, "exhibit");
+        Element slide = addSlide(step.time, "exhibit");
         Element title = slide.appendElement("h2").text(link.text() + titleSuffix);
         Element next = link.nextElementSibling();
         if (next != null && next.hasClass("context")) {
@@ -206,14 +229,10 @@ final class SlideDeck {
         return copy;
     }
 
-    private Element addSlide(Step step, String kind) {
-        return addSlide(step.time, step.notes.html(), kind);
-    }
-
-    private Element addSlide(String time, String notesHtml, String kind) {
+    private Element addSlide(String time, String kind) {
         Element section = deck.selectFirst("main").appendElement("section").attr("data-time", time);
         Element slide = section.appendElement("div").addClass("slide").addClass("slide-" + kind);
-        section.appendElement("div").addClass("notes").append(notesHtml);
+        section.appendElement("div").addClass("notes");
         return slide;
     }
 

@@ -76,6 +76,7 @@
       this.figureNames = headings.slice(2, -1);
       this.limits = [...header.cells].slice(2, -1).map(cell => Number(cell.dataset.limit ?? 0));
       this.commandPattern = table.caption?.querySelector("code")?.textContent ?? "";
+      this.file = table.dataset.file;
       this.runs = rows.map(readRun);
 
       const initial = this.runs.find(run => run.isSolution) ?? this.runs[0];
@@ -129,7 +130,7 @@
     /** @returns {void} */
     update() {
       const run = this.runsOfDesign()[this.slider.valueAsNumber];
-      const setting = `${run.millis} ms${run.isSolution ? " (as in the code)" : ""}`;
+      const setting = `${run.millis} ms${run.isSolution ? ` (as in ${this.file})` : ""}`;
       this.setting.textContent = setting;
       this.slider.ariaValueText = setting;
       this.command.textContent = this.commandPattern.replace("DESIGN MS", `${run.design} ${run.millis}`);

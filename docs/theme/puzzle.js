@@ -26,7 +26,7 @@ class PuzzlePlayer {
   #code = element("div", { class: "puzzle-code", role: "group", "aria-label": "The nodes' code" });
   #moves = element("div", { class: "puzzle-moves", role: "group", "aria-label": "Your moves" });
   #results = element("ul", { class: "puzzle-results", "aria-label": "Replies" });
-  #status = element("div", { class: "puzzle-status", role: "status" });
+  #status = element("div", { class: "puzzle-status", role: "status", tabindex: -1 });
   #onward = element("div", { class: "puzzle-offers" });
   #body = element("div", { class: "puzzle-body" });
   #repairs = element("div", { class: "puzzle-repairs", hidden: "" });
@@ -147,7 +147,7 @@ class PuzzlePlayer {
     this.#go([]);
   }
 
-  /** If the button with the focus disappears, the focus goes to the move in its place, or to the way on. */
+  /** If the button with the focus disappears, the focus goes to the move in its place, the way on, or the ending. */
   #drawKeepingFocus() {
     const moves = () => [...this.#moves.querySelectorAll("button")];
     const focused = document.activeElement;
@@ -156,7 +156,7 @@ class PuzzlePlayer {
     /** @param {Element} each */
     const isShown = each => each.getClientRects().length > 0;
     if (focused && !isShown(focused)) {
-      const candidates = [moves()[place], place >= 0 && moves().at(-1), this.#onward.querySelector("button, a"), this.#undo];
+      const candidates = [moves()[place], place >= 0 && moves().at(-1), this.#onward.querySelector("button, a"), this.#status];
       candidates.filter(each => each instanceof HTMLElement).find(isShown)?.focus({ preventScroll: true });
     }
   }
@@ -250,7 +250,9 @@ class PuzzlePlayer {
     }
     const choice = this.#walk.shortestWin()?.[0];
     this.#go(choice === undefined ? [] : [...this.#walk.choices, choice]);
-    if (!this.#walk.position.verdict) {
+    if (this.#walk.position.verdict) {
+      this.#scrollToStatus(); // Until now, the button had to stay under the pointer.
+    } else {
       this.#drawNote(`${choice === undefined ? "No further move wins, so we are back at the start. " : ""}Press "Show me" again for the next move.`);
     }
   }

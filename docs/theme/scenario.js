@@ -20,6 +20,8 @@ class ScenarioPlayer {
   #isMirroring = false;
   /** @type {Set<RecordedStep>} those whose question the reader has been shown */
   #asked = new Set();
+  /** The step in which the cursor was after its previous move. */
+  #previousStep = 0;
   /** @type {number[]} the events at which one server sends a message to another */
   #serverSends = [];
   #counter = element("p", { class: "scenario-counter" });
@@ -44,6 +46,7 @@ class ScenarioPlayer {
       element("div", { class: "scenario-captions", "aria-live": "polite" }, [...this.#captions.values()]),
       this.#counter,
       this.#view.element);
+    this.#view.player.addEventListener("move", () => this.#stopAtQuestion());
     this.#view.player.addEventListener("move", () => this.#draw());
     this.#show(this.#run);
     this.#view.player.addEventListener("move", () => this.#share());
@@ -87,9 +90,10 @@ class ScenarioPlayer {
     return this.#view.player.time >= this.#run.steps[this.#currentStep].until;
   }
 
-  /** The step that the main button plays. After the last step, that is the first again. */
+  /** The step that the main button plays. Once the last step is over, that is the first again. */
   get #upcomingStep() {
-    const movesOn = this.#isStepOver || this.#view.player.isPlaying;
+    const isLast = this.#currentStep === this.#run.steps.length - 1;
+    const movesOn = this.#isStepOver || (this.#view.player.isPlaying && !isLast);
     return (this.#currentStep + (movesOn ? 1 : 0)) % this.#run.steps.length;
   }
 
@@ -155,6 +159,17 @@ class ScenarioPlayer {
       this.#asked.add(step);
     } else {
       this.#view.player.play(step.until);
+    }
+  }
+
+  /** The view's own Play button runs through all steps, but must not pass a question that has not been asked. */
+  #stopAtQuestion() {
+    const index = this.#currentStep;
+    const step = this.#run.steps[index];
+    const hasEntered = index !== this.#previousStep;
+    this.#previousStep = index;
+    if (hasEntered && this.#view.player.isPlaying && step.question && !this.#asked.has(step)) {
+      this.#playStep(index);
     }
   }
 

@@ -82,8 +82,7 @@
     if (named.length === 0 && query.includes(" ")) { // only their tasks define the anomalies of stages 8 and 9
       return bookIndex.filter(place => place.heading === "What is checked" && place.text.includes(query));
     }
-    const rows = named.filter(place => place.kind === "ANOMALY");
-    return rows.length === 0 ? [] : [...named.filter(place => place.kind === "TERM"), ...rows];
+    return named.filter(place => place.kind === "ANOMALY");
   }
 
   /** Returns the places with the most of the words, best first. A heading with several of them counts extra. */
@@ -99,14 +98,18 @@
     return ranked.filter(hit => hit.count === most).sort((a, b) => b.score - a.score).map(hit => hit.place);
   }
 
-  /** For an anomaly, the definitions come first, then the text about it, and then tables and a checker's output. */
+  /**
+   * A glossary term with exactly this name comes first. An anomaly's definitions follow, then the text about it, and
+   * then tables and a checker's output.
+   */
   function rank(query, words, index) {
+    const terms = bookIndex.filter(place => place.kind === "TERM" && isNamed(place, query));
     const definitions = findAnomaly(query);
     const others = find(words, index);
     if (definitions.length > 0) {
       others.sort((a, b) => AFTER_TEXT.indexOf(a.kind) - AFTER_TEXT.indexOf(b.kind));
     }
-    return [...new Set([...definitions, ...others])];
+    return [...new Set([...terms, ...definitions, ...others])];
   }
 
   function matchesIn(text, terms) {

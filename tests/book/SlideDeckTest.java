@@ -79,6 +79,16 @@ class SlideDeckTest extends WithPress {
     }
 
     @Test
+    void eachNoteIsOnOneSlide() throws IOException {
+        Elements slides =
+                slidesOf(PLAN.replace("A note.", "The node. [.on-show]#Point at n0.# [.on-do]#Walk around.#"));
+
+        assertEquals(
+                List.of("", "The node.", "Point at n0.", "Walk around.", ""),
+                slides.stream().map(slide -> slide.nextElementSibling().text()).toList());
+    }
+
+    @Test
     void aBugToFindComesWithItsTask() throws IOException {
         Elements slides = slidesOf(PLAN.replace("Try it", "`./jbang watch 4-bug`"));
 

@@ -38,6 +38,19 @@ class WordsTest {
                     "./jbang " + console.group(1) + " prints it");
     }
 
+    @Test
+    void theTestsReadmeListsEveryFolder() throws IOException {
+        List<String> listed = Pattern.compile("(?m)^\\|`(\\w+)`")
+                .matcher(Files.readString(Path.of("tests/README.adoc")))
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+        try (Stream<Path> files = Files.list(Path.of("tests"))) {
+            Stream<Path> folders = files.filter(Files::isDirectory).map(Path::getFileName);
+            assertEquals(folders.map(Path::toString).sorted().toList(), listed);
+        }
+    }
+
     private static String withoutWallTime(String printed) {
         return printed.strip().replaceAll("(?m) +\\d+\\.\\d$", "");
     }

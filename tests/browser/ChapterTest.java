@@ -92,6 +92,13 @@ class ChapterTest {
     }
 
     @Test
+    void aKnobNamesTheFileThatHasItsFirstValue(Page page) {
+        page.navigate(visitor.address("3e.html"));
+        String setting = page.locator(".knob label > b").textContent();
+        assertTrue(setting.equals("1300 ms (as in 3e-slow-hub.java)"), "shows " + setting);
+    }
+
+    @Test
     void aKnobStartsAtTheSolutionAndCopiesTheSelectedCommand(Page page) {
         page.navigate(visitor.address("3d.html"));
         String millis = page.locator(".knob-runs strong").textContent();

@@ -29,7 +29,9 @@ class NavigationTest {
 
     /** Each query, and how the address of its first result begins. */
     private static final Map<String, String> SEARCHES = Map.ofEntries(
-            entry("raft", "8a.html"),
+            entry("raft", "glossary.html#raft"),
+            entry("snapshot", "glossary.html#snapshot"),
+            entry("leader election", "8a.html"),
             entry("3c", "3c.html"),
             entry("linearizable", "glossary.html#linearizable"),
             entry("invariant", "glossary.html#invariant"),

@@ -241,6 +241,30 @@ class ScenarioTest {
     }
 
     @Test
+    void theLowerPlayButtonStopsAtAQuestion(Page page) {
+        page.navigate(visitor.address(WATERMARK_PAGE));
+        Locator player = player(page);
+        player.locator("select").selectOption("64");
+        player.locator(".player .toggle").click();
+        player.locator("button:text-is('No'):visible").waitFor();
+        assertTrue(player.getByText("Play step 3").isVisible(), "has passed the step with the question");
+    }
+
+    @Test
+    void theMainButtonNamesTheLastStepOnOneLineWhileThatPlays(Page page) {
+        page.navigate(visitor.address("5c-writer.html"));
+        Locator next = player(page).locator(".scenario-next");
+        player(page).getByLabel("Result of step 5").click();
+        next.click();
+        Object label = player(page)
+                .locator("button:text-is('No'):visible")
+                .evaluate("no => (no.click(), document.querySelector('.scenario-next').textContent)");
+        assertTrue(label.equals("Play step 6"), "reads " + label);
+        double height = player(page).getByLabel("Result of step 6").boundingBox().height;
+        assertTrue(next.boundingBox().height <= height && height < 50, "wraps its label");
+    }
+
+    @Test
     void aScenariosSectionHasAPictureWithoutJavaScript() {
         Page page = visitor.pageWithoutScripts();
         for (String chapter : CHAPTERS) {
