@@ -6,19 +6,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import testing.FullRun;
+import testing.Matrix;
 
 /** Checks that what {@code play} and the puzzles say about a run is true, and can be read. */
 @Tag(Visitor.TAG)
@@ -29,6 +34,8 @@ class PlayVerdictTest {
     private static final int TIMEOUT_MILLIS = 120_000;
     private static final String NEXT = "Next change";
     private static final String SKIP = "Skip 1 s";
+    private static final String LOAD = "Background load";
+    private static final String SENDS_ONCE = "challenges/exercises/3c-broadcast.java";
     private static final String WATERMARK = "challenges/variants/5c-watermark.java";
 
     /** Returns the names of the lists that take more than one line. */
@@ -71,7 +78,7 @@ class PlayVerdictTest {
             play.press(SKIP);
             requireText(page, "#replies li", "n0 → c2: ok");
             requireText(page, "#replies li", "[[2,7]]");
-            requireText(page, "#replies li", "(requested at ");
+            requireText(page, "#replies li", "(requested at 1.001\u00a0s)"); // The unit stays on its number's line.
 
             page.getByLabel("Client of that node").selectOption("client 2");
             play.press("Send", SKIP);
@@ -86,8 +93,6 @@ class PlayVerdictTest {
             Object fits = page.locator("#verdict").evaluate("verdict => verdict.scrollHeight <= verdict.clientHeight");
             assertTrue(Boolean.TRUE.equals(fits), "the verdict is cut off");
 
-            play.press(SKIP);
-            requireText(page, "#verdict", "This run fails.");
             play.press("Send");
             requireText(page, "#verdict", "Press Judge for a new verdict");
 
@@ -97,11 +102,96 @@ class PlayVerdictTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("startersUnderLoad")
+    void judgeGivesTheLoadTimeToRun(String starter, Page page) {
+        try (PlayPage play = visitor.play(page, "challenges/exercises/" + starter + ".java")) {
+            page.getByLabel(LOAD).check();
+            play.press("Judge");
+
+            // Only a fault breaks 3c's starter.
+            requireText(page, "#verdict", starter.startsWith("3c") ? "This run passes." : "This run fails.");
+        }
+    }
+
+    static List<String> startersUnderLoad() {
+        return Matrix.named(List.of("3c-broadcast", "4-counter", "5b-log", "5c-log"), "4-counter");
+    }
+
+    @Test
+    void theRunAndItsLoadGoOnAfterAVerdict(Page page) {
+        try (PlayPage play = visitor.play(page, SENDS_ONCE)) {
+            page.getByLabel(LOAD).check();
+            play.press("Judge");
+            requireText(page, "#verdict", "This run passes.");
+
+            play.press(SKIP);
+            assertTrue(page.getByLabel(LOAD).isChecked(), "the load is off");
+            requireText(page, "#replies li:nth-child(5) .when", "20."); // The judged run has ended at 20.0 s.
+            requireText(page, "#replies li:nth-child(5) .text", "(requested at 20.");
+            play.press("Cut", "Judge");
+            requireText(page, "#verdict", "This run fails.");
+
+            play.press("Play");
+            page.locator("#verdict:has-text('Press Judge for a new verdict')").waitFor();
+        }
+    }
+
+    @Test
+    void aCrashThatEndsBeforeAnyMessageArrivesHasNoEffect(Page page) {
+        try (PlayPage play = visitor.play(page, SENDS_ONCE)) {
+            play.press("Act on n1", "Crash n1", "Send", "Act on n1", "Restart n1", "Judge");
+
+            requireText(page, "#actions li", "n1 crashes (no effect)");
+            requireText(page, "#verdict", "No effect, so not tested: n1 crashes.");
+        }
+    }
+
+    @Test
+    void aVerdictIsShortAndLeadsToTheStepThatDecided(Page page) {
+        page.setViewportSize(1366, 650);
+        try (PlayPage play = visitor.play(page, "challenges/exercises/5c-log.java")) {
+            page.getByLabel(LOAD).check();
+            play.press("Judge");
+            double height = page.locator("#verdict").boundingBox().height;
+            assertTrue(height < 650 / 4.0, "the verdict is " + height + " pixels high");
+
+            page.getByText("Show why").click();
+            assertTrue(page.locator(".diagnosis").innerText().contains("Advice: "), "shows no diagnosis");
+            page.getByText("Go to the broken step").click();
+            page.locator("#messages li:has-text('n1 → lin-kv: read'):has-text('slot 0 0')")
+                    .waitFor();
+            visitor.requireAccessible(page);
+        }
+    }
+
+    @Test
+    void judgeShowsThatItIsWorkingAndStatesABrokenRuleOnce(Page page) {
+        try (PlayPage _ = visitor.play(page, "challenges/variants/8c-no-sync.java")) {
+            var held = new ArrayList<Route>();
+            page.route("**/command?*", held::add);
+            page.getByText("Judge", new Page.GetByTextOptions().setExact(true)).click();
+            page.waitForCondition(() -> !held.isEmpty());
+            assertTrue(page.locator("progress").isVisible(), "shows no progress");
+
+            held.getFirst().resume();
+            page.locator("#verdict.fail").waitFor();
+            assertTrue(page.locator("progress").isHidden(), "still shows progress");
+            String verdict = page.textContent("#verdict");
+            assertEquals(2, verdict.split("Rule: ").length, verdict);
+            assertEquals(2, verdict.split("n1 asked for votes").length, verdict);
+
+            page.getByText("Go to the broken step").click();
+            page.locator(".cluster-latest:has-text('n1')").waitFor();
+            requireText(page, ".server[data-node=n1]", "candidate");
+        }
+    }
+
     @Test
     @FullRun
     void aDoubleClickActsOnceAndALongVerdictHidesNoList(Page page) {
         page.setViewportSize(1366, 650);
-        try (PlayPage play = visitor.play(page, "challenges/exercises/3c-broadcast.java")) {
+        try (PlayPage play = visitor.play(page, SENDS_ONCE)) {
             page.locator("#faults button:text-is('Cut')").dblclick();
             play.press("Send", SKIP, "Act on n2", "Crash n2", "Add a node", "Judge");
             assertEquals(4, page.locator("#actions li").count());

@@ -18,14 +18,13 @@ final class Findings {
 
     private Findings() {}
 
-    /** A judged run is shown as a whole, so its anomalies have no time. */
-    static List<PageState.Finding> of(Replay replay, boolean isJudged) {
+    static List<PageState.Finding> of(Replay replay) {
         return replay.outcome().anomalies().stream()
                 .map(anomaly -> new PageState.Finding(
                         anomaly.type(),
                         withNodes(anomaly.text(), replay),
                         anomaly.severity() == Anomaly.Severity.FAILS,
-                        isJudged ? 0 : timeNanosOf(anomaly, replay) / NANOS_PER_MICRO))
+                        timeNanosOf(anomaly, replay) / NANOS_PER_MICRO))
                 .toList();
     }
 

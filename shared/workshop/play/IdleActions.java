@@ -6,7 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import sim.event.Event;
 import sim.fault.EarlyTimer;
+import sim.fault.Effect;
 import sim.fault.FaultSchedule;
 
 /** Finds the faults of a plan that have affected no message, node or timer. That often follows a change of the node. */
@@ -21,7 +24,7 @@ final class IdleActions {
         var struck = new ArrayList<>(replay.outcome().faults().entries());
         var idle = new HashSet<Action>();
         for (Plan.Period period : plan.periods()) {
-            if (period.endNanos() <= knownNanos && !hasStruck(period.begin(), struck)) {
+            if (period.endNanos() <= knownNanos && !hasHadEffect(period.begin(), struck, replay)) {
                 idle.add(period.begin());
             }
         }
@@ -43,11 +46,60 @@ final class IdleActions {
         return idle;
     }
 
-    private static boolean hasStruck(Action.BeginFault fault, List<FaultSchedule.Entry> struck) {
+    /** The simulator counts every crash and pause as a strike, even one that the node cannot have noticed. */
+    private static boolean hasHadEffect(Action.BeginFault fault, List<FaultSchedule.Entry> struck, Replay replay) {
+        return intervalOf(fault, struck)
+                .filter(interval -> switch (fault.effect()) {
+                    case Effect.Crash(String node) ->
+                        hasDroppedMessage(fault, replay) || hasWorkToForget(node, fault.timeNanos(), replay);
+                    case Effect.Pause(String node) -> hasHeldUpWork(node, interval, replay);
+                    default -> true;
+                })
+                .isPresent();
+    }
+
+    private static Optional<FaultSchedule.Interval> intervalOf(
+            Action.BeginFault fault, List<FaultSchedule.Entry> struck) {
         return struck.stream()
-                .anyMatch(entry -> entry instanceof FaultSchedule.Interval interval
-                        && interval.start().toNanos() == fault.timeNanos()
-                        && interval.effect().equals(fault.effect()));
+                .filter(FaultSchedule.Interval.class::isInstance)
+                .map(FaultSchedule.Interval.class::cast)
+                .filter(interval -> interval.start().toNanos() == fault.timeNanos())
+                .filter(interval -> interval.effect().equals(fault.effect()))
+                .findFirst();
+    }
+
+    private static boolean hasDroppedMessage(Action.BeginFault fault, Replay replay) {
+        return replay.trace().events().stream()
+                .anyMatch(event -> event instanceof Event.Lost lost
+                        && lost.act().effect().equals(fault.effect())
+                        && lost.act().beginNanos() == replay.traceNanos(fault.timeNanos()));
+    }
+
+    /** A restart repeats the set-up, so a crash erases only what the node has received or changed since then. */
+    private static boolean hasWorkToForget(String node, long crashNanos, Replay replay) {
+        return eventsBetween(0, crashNanos, replay).anyMatch(event -> switch (event) {
+            case Event.Received received -> received.node().equals(node);
+            case Event.Changed changed -> changed.node().equals(node);
+            case Event.Unseen _ -> true;
+            default -> false;
+        });
+    }
+
+    /** A node starts on the messages and timers that have waited for it at the instant at which it resumes. */
+    private static boolean hasHeldUpWork(String node, FaultSchedule.Interval pause, Replay replay) {
+        return eventsBetween(pause.start().toNanos(), pause.end().toNanos(), replay)
+                .anyMatch(event -> switch (event) {
+                    case Event.Received received -> received.node().equals(node);
+                    case Event.Woke woke -> woke.node().equals(node);
+                    case Event.Resumes resumes -> resumes.node().equals(node);
+                    default -> false;
+                });
+    }
+
+    private static Stream<Event> eventsBetween(long afterNanos, long lastNanos, Replay replay) {
+        return replay.trace().events().stream()
+                .dropWhile(event -> event.timeNanos() <= replay.traceNanos(afterNanos))
+                .takeWhile(event -> event.timeNanos() <= replay.traceNanos(lastNanos));
     }
 
     private static boolean isStrikeOf(Action.MessageFault fault, FaultSchedule.Entry entry) {

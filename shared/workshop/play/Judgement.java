@@ -1,6 +1,7 @@
 package workshop.play;
 
 import bench.check.Replay;
+import bench.explain.Explanation;
 import bench.explain.ExplanationText;
 import bench.explain.Investigation;
 import bench.run.Failure;
@@ -20,12 +21,22 @@ import sim.fault.Fault;
  *     survive, and also fails without it. The failure that the task forbids is then in the run without the crash.
  * @param preface says so if the run is not the user's, and is otherwise empty
  * @param excuse why a correct solution may fail the user's run too
- * @param diagnosis the lines that {@code check} prints below a trace, or none
  */
-record Judgement(Replay run, String preface, Optional<String> excuse, List<String> diagnosis) {
+record Judgement(Replay run, String preface, Optional<String> excuse, Diagnosis diagnosis) {
+    private static final String RULE = "Rule: ";
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    /**
+     * @param lines those that {@code check} prints below a trace
+     * @param stepNanos the time of the first step that they blame, on the history's clock
+     */
+    record Diagnosis(List<String> lines, Optional<Long> stepNanos) {
+        static final Diagnosis NONE = new Diagnosis(List.of(), Optional.empty());
+    }
+
     /** For a run that has passed, or has not been judged. */
     static Judgement withoutDiagnosis(Replay played) {
-        return new Judgement(played, "", Optional.empty(), List.of());
+        return new Judgement(played, "", Optional.empty(), Diagnosis.NONE);
     }
 
     /** @param judge makes a whole run of another plan */
@@ -44,7 +55,7 @@ record Judgement(Replay run, String preface, Optional<String> excuse, List<Strin
         if (required.verdict() != Verdict.FAIL) {
             String excuse = "A crashed node loses its memory" + (hasPartitions ? "" : ", and misses its messages")
                     + ". Stage " + task.stage() + " does not require a node to survive that.";
-            return new Judgement(played, "", Optional.of(excuse), List.of());
+            return new Judgement(played, "", Optional.of(excuse), Diagnosis.NONE);
         }
         String preface = "Stage " + task.stage() + " excuses what a crashed node forgets. But your run also fails "
                 + (hasPartitions ? "with a partition in place of each crash" : "without its crashes")
@@ -57,16 +68,31 @@ record Judgement(Replay run, String preface, Optional<String> excuse, List<Strin
     }
 
     /** The run is not shrunk, so that the text has the nodes and the values of the picture. */
-    private static List<String> diagnose(Replay failed, LiveSource source) {
+    private static Diagnosis diagnose(Replay failed, LiveSource source) {
         try {
             var investigation =
                     new Investigation(source.running(), source.nodes().orElseThrow(), () -> {});
             var failure = new Failure(failed.trial(), failed.outcome());
-            return ExplanationText.diagnosis(investigation.explainWhole(source.name(), failure));
+            Explanation explanation = investigation.explainWhole(source.name(), failure);
+            String anomaly = failed.outcome().gravest().text();
+            return new Diagnosis(
+                    ExplanationText.diagnosis(explanation).stream()
+                            .filter(line -> !repeats(line, anomaly))
+                            .toList(),
+                    explanation.culprits().stream()
+                            .findFirst()
+                            .map(culprit -> Math.round(culprit.timeMs() * NANOS_PER_MILLI)));
         } catch (Investigation.Unrepeatable _) {
-            return List.of("The run went differently when it was repeated, so it has no diagnosis.");
+            String line = "The run went differently when it was repeated, so it has no diagnosis.";
+            return new Diagnosis(List.of(line), Optional.empty());
         } catch (SourceProblem _) {
-            return List.of(); // A file has changed meanwhile, so the page is about to judge the run again.
+            return Diagnosis.NONE; // A file has changed meanwhile, so the page is about to judge the run again.
         }
+    }
+
+    /** The page shows the anomaly above the diagnosis. That of a broken step already has the step and its rule. */
+    private static boolean repeats(String line, String anomaly) {
+        String statement = line.replaceFirst("^(Why:|Seen:| +-) ", "");
+        return anomaly.contains(statement.startsWith(RULE) ? RULE : statement);
     }
 }

@@ -16,6 +16,7 @@ import sim.fault.Act;
  * @param from when the nodes were set up
  * @param until the end of the run so far
  * @param canAdvance whether there is more after that
+ * @param isJudged whether the run is complete, with its repairs and final reads
  * @param verdict {@code pass}, {@code fail} or {@code vacuous}; empty if the run has neither been judged nor failed
  * @param canUndo whether the user has removed several actions at once, and done nothing since
  * @param clientsPerNode the most that a node has
@@ -28,6 +29,7 @@ record PageState(
         long from,
         long until,
         boolean canAdvance,
+        boolean isJudged,
         List<Finding> anomalies,
         String verdict,
         Diagnosis diagnosis,
@@ -39,14 +41,15 @@ record PageState(
         SavedTest test) {
     static final long NANOS_PER_MICRO = 1_000;
 
-    /** @param time from when the page shows this anomaly, which may lie ahead of the cursor */
+    /** @param time when it happened. Until the run is judged, the page shows it only from then on. */
     record Finding(String type, String text, boolean fails, long time) {}
 
     /**
      * @param preface comes before the anomalies, or is empty
      * @param isSpoiler whether the lines may give away a bug that the user wants to find
+     * @param time when a failing run goes wrong, and otherwise 0
      */
-    record Diagnosis(String preface, List<String> lines, boolean isSpoiler) {}
+    record Diagnosis(String preface, List<String> lines, boolean isSpoiler, long time) {}
 
     /**
      * @param load whether the background load is on after this action

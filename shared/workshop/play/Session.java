@@ -37,6 +37,9 @@ public final class Session {
     private static final Duration MAX_TIME = Duration.ofMinutes(10);
     private static final long NANOS_PER_MILLI = 1_000_000;
 
+    /** Judge lets a load that is still on run for this long after the cursor and the last action. */
+    private static final Duration JUDGED_LOAD = Duration.ofSeconds(10);
+
     /** @param timeNanos when the operations end if the run is judged, and otherwise the cursor */
     private record Position(Plan plan, long timeNanos, boolean isJudged) {}
 
@@ -125,10 +128,14 @@ public final class Session {
             case Command.StartOver _ -> startOver();
             case Command.Undo _ -> undo();
             case Command.Judge _ -> moveTo(judged(request.time()));
-            case Command.Advance _ when position.isJudged() -> {} // That run is complete, and keeps its verdict.
+            case Command.Advance _ when isInJudgedRun(request.time()) -> {} // Looking around keeps the verdict.
             case Command.Edit edit -> edit(edit, nanos(request.time()));
         }
         return state();
+    }
+
+    private boolean isInJudgedRun(long micros) {
+        return position.isJudged() && micros <= latest.run().endNanos() / NANOS_PER_MICRO;
     }
 
     private void startOver() {
@@ -145,12 +152,18 @@ public final class Session {
         discarded = Optional.empty();
     }
 
-    /** If the cursor has passed the repairs of a judged run, the user has seen them happen, so they become actions. */
+    /**
+     * If the cursor has passed the repairs of a judged run, the user has seen them happen, so they become actions. So
+     * does the pause of the load, which the user has not switched off.
+     */
     private void edit(Command.Edit edit, long nowNanos) {
         Position before = position;
         boolean hasSeenRepairs = before.isJudged() && nowNanos >= before.timeNanos();
         Plan seen = hasSeenRepairs ? before.plan().endingAll(before.timeNanos()) : before.plan();
         Plan plan = new Editor(seen, latest, operations, base.options(), nowNanos).apply(edit);
+        if (hasSeenRepairs && plan.hasLoadAt(before.timeNanos() - 1) && !(edit instanceof Command.Load)) {
+            plan = plan.with(new Action.Load(Math.min(nowNanos, latest.run().endNanos() - setUpNanos()), true));
+        }
         moveTo(new Position(plan, nowNanos, false));
         isVerdictOutdated |= before.isJudged();
         if (!plan.equals(before.plan())) {
@@ -201,7 +214,7 @@ public final class Session {
         long plannedNanos = Math.max(nanos(cursorMicros), position.plan().lastNanos());
         Replay ahead = beyond(position.plan(), plannedNanos);
         long lastNanos = LongStream.of(
-                        plannedNanos,
+                        plannedNanos + (position.plan().hasLoadAt(plannedNanos) ? JUDGED_LOAD.toNanos() : 0),
                         initial.timeNanos(),
                         lastDelayEndNanos(ahead),
                         failureNanos(ahead),
@@ -277,9 +290,10 @@ public final class Session {
                     0,
                     0,
                     false,
+                    false,
                     List.of(),
                     "",
-                    new PageState.Diagnosis("", List.of(), false),
+                    new PageState.Diagnosis("", List.of(), false, 0),
                     List.of(),
                     List.of(),
                     false,
@@ -296,15 +310,35 @@ public final class Session {
                 setUpNanos() / NANOS_PER_MICRO,
                 latest.run().endNanos() / NANOS_PER_MICRO,
                 latest.run().wasStopped() && !latest.isFull(),
-                Findings.of(judgement.run(), position.isJudged()),
+                position.isJudged(),
+                Findings.of(judgement.run()),
                 verdict(),
-                new PageState.Diagnosis(judgement.preface(), judgement.diagnosis(), isBugHunt),
+                new PageState.Diagnosis(
+                        judgement.preface(),
+                        judgement.diagnosis().lines(),
+                        isBugHunt,
+                        brokenStepNanos() / NANOS_PER_MICRO),
                 notes(),
                 PageState.rows(position.plan(), operations, latest),
                 discarded.isPresent(),
                 operations.examples(position.plan()),
                 Math.ceilDiv(base.options().concurrency(), base.options().nodeCount()),
                 savedTest());
+    }
+
+    /**
+     * Prefers the step that the diagnosis blames, unless the anomaly names a step itself, the diagnosis is about another
+     * run, or the user wants to find the bug.
+     */
+    private long brokenStepNanos() {
+        if (latest.verdict() != Verdict.FAIL) {
+            return 0;
+        }
+        return judgement
+                .diagnosis()
+                .stepNanos()
+                .filter(_ -> latest.outcome().violation().isEmpty() && judgement.run() == latest && !isBugHunt)
+                .orElseGet(() -> Findings.timeNanosOf(latest.outcome().gravest(), latest));
     }
 
     private String verdict() {

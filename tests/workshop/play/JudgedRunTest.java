@@ -202,15 +202,54 @@ class JudgedRunTest {
     }
 
     @Test
-    void skippingAheadKeepsTheVerdict() {
+    void onlyGoingBeyondTheJudgedRunEndsItsVerdict() {
         open("3c", Target.named("3c").file());
         at(100, new Command.Request("n0", "broadcast", "7"));
-        at(200, new Command.Judge());
+        PageState judged = at(200, new Command.Judge());
 
-        PageState later = at(60_000, new Command.Advance());
+        assertEquals("pass", at(judged.until() / 1_000, new Command.Advance()).verdict());
+        PageState beyond = at(60_000, new Command.Advance());
+        assertEquals("", beyond.verdict());
+        assertTrue(beyond.canAdvance());
+    }
 
-        assertEquals("pass", later.verdict());
-        assertEquals(List.of(), later.notes());
+    @Test
+    void aLoadThatIsSwitchedOffAfterTheVerdictStaysOff() {
+        open("3c", Target.named("3c").file());
+        at(100, new Command.Load(true));
+        long endMillis = at(100, new Command.Judge()).until() / 1_000;
+
+        PageState later = at(endMillis + 1, new Command.Load(false));
+
+        assertEquals(1, later.actions().stream().filter(PageState.Row::load).count());
+    }
+
+    @Test
+    void aCrashOrAPauseIsIdleOnlyIfTheNodeHasMissedAndForgottenNothing() {
+        open("3c", SENDS_ONCE);
+        at(100, new Command.Crash("n1"));
+        at(100, new Command.Pause("n2"));
+        at(101, new Command.Request("n0", "broadcast", "7"));
+        at(102, new Command.Restart("n1"));
+        assertEquals(List.of("n1 crashes", "n2 is paused"), idle(at(102, new Command.Resume("n2"))));
+
+        at(1_000, new Command.Crash("n1")); // It forgets 7.
+        at(1_000, new Command.Pause("n2"));
+        at(1_001, new Command.Restart("n1"));
+        at(1_100, new Command.Request("n0", "broadcast", "8"));
+        assertEquals(List.of("n1 crashes", "n2 is paused"), idle(at(2_000, new Command.Judge())));
+
+        at(0, new Command.StartOver());
+        at(100, new Command.Crash("n1"));
+        at(101, new Command.Request("n0", "broadcast", "7"));
+        assertEquals(List.of(), idle(at(200, new Command.Restart("n1"))));
+    }
+
+    private static List<String> idle(PageState state) {
+        return state.actions().stream()
+                .filter(PageState.Row::isIdle)
+                .map(PageState.Row::text)
+                .toList();
     }
 
     @Test

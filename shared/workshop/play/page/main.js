@@ -2,7 +2,13 @@
 
 /** @param {Session} session */
 async function judge(session) {
-  await session.send({ type: "Judge" });
+  session.player.pause();
+  byId("judging").hidden = false;
+  try {
+    await session.send({ type: "Judge" });
+  } finally {
+    byId("judging").hidden = true;
+  }
   session.player.seekTime(session.player.until);
 }
 

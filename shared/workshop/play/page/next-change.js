@@ -8,7 +8,7 @@ async function goToNextChange(session) {
   player.pause();
   const now = player.time;
   const find = () => session.run ? mainChanges(session.run).find(event => event.time > now) : undefined;
-  if (!find() && session.state?.canAdvance) {
+  if (!find() && (session.state?.canAdvance || session.state?.isJudged && now >= player.until)) {
     await session.seek(Math.floor(now) + SECONDS_SEARCHED * MICROS_PER_SECOND);
   }
   const next = find();

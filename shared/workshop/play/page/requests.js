@@ -2,6 +2,7 @@
 
 const MAX_REPLY_LENGTH = 320;
 const MAX_REPLIES_SHOWN = 50;
+const NO_BREAK_SPACE = "\u00a0";
 
 /** @param {Session} session */
 function setUpRequests(session) {
@@ -87,7 +88,7 @@ function describeResult(run, index, moment) {
     const asksForNothing = request && run.texts[request.type] === "poll" && run.texts[request.body].includes('"offsets":{}');
     const advice = asksForNothing ? ". This client has no keys, so send assign first." : "";
     // A verdict may name an operation by the millisecond in which it began.
-    const began = formatTime(run.time(operation.invoked), MICROS_PER_MILLI);
+    const began = formatTime(run.time(operation.invoked), MICROS_PER_MILLI).replace(" ", NO_BREAK_SPACE);
     const outcome = abbreviate(`${call}${describeOutcome(run, operation)}`, MAX_REPLY_LENGTH);
     return `${run.name(request?.to ?? endpoint)} → ${run.name(endpoint)}: ${outcome} (requested at ${began})${advice}`;
   }

@@ -12,8 +12,9 @@ const SERVER_GONE = "The server does not answer. Start play again, and open its 
  * @property {number} from
  * @property {number} until
  * @property {boolean} canAdvance
+ * @property {boolean} isJudged
  * @property {{type: string, text: string, fails: boolean, time: number}[]} anomalies
- * @property {{preface: string, lines: string[], isSpoiler: boolean}} diagnosis
+ * @property {{preface: string, lines: string[], isSpoiler: boolean, time: number}} diagnosis
  * @property {"" | "pass" | "fail" | "vacuous"} verdict
  * @property {string[]} notes
  * @property {{time: number, text: string, load: boolean, isIdle: boolean}[]} actions
@@ -57,9 +58,11 @@ class Session extends EventTarget {
   #pending = 0;
   /** The cursor of the latest command. The server has looked ahead from there. */
   #commandTime = 0;
+  #wasAtEnd = false;
 
   start() {
     this.player.addEventListener("move", () => this.#advanceAtEnd());
+    this.player.addEventListener("move", () => this.#playAtEndOfJudgedRun());
     return this.enqueue(() => this.send({ type: "Reload" })).then(() => this.#poll());
   }
 
@@ -149,6 +152,21 @@ class Session extends EventTarget {
     const { time, until } = this.player;
     if (this.state?.canAdvance && time >= until && until > this.#commandTime && this.#pending === 0) {
       this.enqueue(() => this.send({ type: "Advance" }));
+    }
+  }
+
+  /** Playing stops at the end of a judged run, so that the verdict stays. Pressing Play there continues the run. */
+  #playAtEndOfJudgedRun() {
+    const { state, player } = this;
+    const wasAtEnd = this.#wasAtEnd;
+    this.#wasAtEnd = player.time >= player.until;
+    if (!state?.isJudged || !player.isPlaying || !this.#wasAtEnd || this.#pending > 0) {
+      return;
+    }
+    if (wasAtEnd) {
+      this.enqueue(() => this.send({ type: "Advance" }, state.until + 1));
+    } else {
+      player.pause();
     }
   }
 

@@ -23,8 +23,8 @@ function setUpVerdict(session) {
  * @param {PageState} state
  */
 function knownSoFar({ run, player }, state) {
-  const isAtEnd = !run || !state.canAdvance && player.time >= player.until;
-  const anomalies = state.anomalies.filter(({ time }) => isAtEnd || time <= player.time);
+  const knowsAll = !run || state.isJudged || !state.canAdvance && player.time >= player.until;
+  const anomalies = state.anomalies.filter(({ time }) => knowsAll || time <= player.time);
   const isFailureAhead = state.verdict === "fail" && !anomalies.some(({ fails }) => fails);
   const exception = run ? firstException(run) : NONE;
   /** @type {PageState["verdict"]} */
@@ -50,26 +50,38 @@ function firstException(run) {
  * @param {PageState} state
  * @param {ReturnType<typeof knownSoFar>} known
  */
-function showVerdict(session, { diagnosis, notes, canAdvance, canUndo }, { verdict, anomalies, exception }) {
+function showVerdict(session, { diagnosis, notes, actions, canUndo }, { verdict, anomalies, exception }) {
   const headline = { "": "", pass: "This run passes.", fail: "This run fails.", vacuous: "This run is vacuous." }[verdict];
-  const end = linkButton(`Go to its end, at ${formatTime(session.player.until)}`, () => goTo(session, session.player.until));
+  const { until } = session.player;
+  const [place, time] = verdict === "fail" ? ["the broken step", Math.min(diagnosis.time, until)] : ["its end", until];
+  const link = linkButton(`Go to ${place}, at ${formatTime(time)}`, () => goTo(session, time));
   const undo = linkButton("Undo", () => session.enqueue(() => undoRemoval(session)));
+  const [gravest, ...others] = anomalies.toSorted((a, b) => Number(b.fails) - Number(a.fails)).map(showAnomaly);
+  const idle = actions.filter(({ isIdle }) => isIdle).map(({ text }) => text);
   byId("verdict").className = `notice ${verdict}`;
   setChildren(byId("verdict"),
-    verdict !== "" && element("p", {}, element("b", {}, headline), " ", !canAdvance && end),
+    verdict !== "" && element("p", {}, element("b", {}, headline), " ", link),
     diagnosis.preface !== "" && element("p", {}, diagnosis.preface),
-    anomalies.map(({ type, text, fails }) =>
-      element("p", {}, element("b", {}, fails ? type : `note: ${type}`), ": ", longText(text))),
+    gravest ?? null,
     diagnosis.lines.length > 0 && showDiagnosis(diagnosis),
+    others.length > 0 && element("details", {}, element("summary", {}, `Show ${counted(others.length, "more finding")}`), others),
     session.run && exception !== NONE && verdict !== "fail" && element("p", {}, describeEvent(session.run, exception)),
+    verdict === "pass" && idle.length > 0 && element("p", {}, longText(
+      `No effect, so not tested: ${idle.join("; ")}. Let a message arrive while a fault lasts, with Skip 1 s.`)),
     notes.map(note => element("p", {}, note)),
     canUndo && element("p", {}, "You have removed actions. ", undo));
 }
 
+/** @param {PageState["anomalies"][number]} anomaly */
+function showAnomaly({ type, text, fails }) {
+  return element("p", { class: "anomaly" }, element("b", {}, fails ? type : `note: ${type}`), ": ", longText(text));
+}
+
 /** @param {PageState["diagnosis"]} diagnosis */
 function showDiagnosis({ lines, isSpoiler }) {
-  const text = element("pre", { class: "diagnosis" }, lines.join("\n"));
-  return isSpoiler ? element("details", {}, element("summary", {}, "Show why. It may give the bug away."), text) : text;
+  return element("details", {},
+    element("summary", {}, isSpoiler ? "Show why. It may give the bug away." : "Show why"),
+    element("pre", { class: "diagnosis" }, lines.join("\n")));
 }
 
 /** @param {Session} session */
