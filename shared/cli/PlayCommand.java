@@ -1,6 +1,7 @@
 package cli;
 
 import bench.check.Target;
+import bench.run.Arguments;
 import bench.run.Trial;
 import bench.support.Browser;
 import bench.support.ExitCodes;
@@ -16,9 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import workshop.ExerciseSource;
+import workshop.RaftPackage;
 import workshop.exercise.Catalog;
 import workshop.exercise.Exercise;
 import workshop.play.PlayServer;
+import workshop.play.ServiceFiles;
 import workshop.play.Session;
 
 /** Serves the page on which a user breaks a simulated cluster by hand. */
@@ -89,17 +92,37 @@ final class PlayCommand extends Verb {
         if (nodeCount != null || target.stage().isEmpty()) {
             given.addAll(List.of("--node-count", String.valueOf(nodeCount == null ? 3 : nodeCount)));
         }
-        if (latencyMillis != null || target.trials(given).getFirst().options().latencyMillis() == 0) {
+        boolean isService = target.stage().isEmpty() && workload == null;
+        if (isService && !ServiceFiles.isService(target.file())) {
+            throw new UserError(target.file() + " has no class that extends raft.Service, and its name has no stage."
+                    + " Name a service's own file, put the stage before the file (play 3c FILE), or add --workload.");
+        }
+        if (latencyMillis != null
+                || isService
+                || target.trials(given).getFirst().options().latencyMillis() == 0) {
             given.addAll(List.of(
                     "--latency", String.valueOf(latencyMillis == null ? DEFAULT_LATENCY_MILLIS : latencyMillis)));
         }
-        // With one key per group, requests often meet, and every group has work.
-        Trial trial = target.trials(given).getFirst();
-        int keys = Math.max(1, trial.workload().groups(trial.options()).size());
-        given.addAll(List.of("--key-count", String.valueOf(keys)));
-        Session session = Session.of(target.file(), target.trials(given).getFirst(), seed);
-        serve(session, port, !noOpen, out()::println);
+        serve(isService ? ofService(target.file(), given) : ofNode(target, given), port, !noOpen, out()::println);
         return ExitCodes.PASS;
+    }
+
+    private Session ofService(Path file, List<String> options) {
+        var files = new ServiceFiles(RaftPackage.sources(Repository.root()));
+        try {
+            return Session.ofService(file, files, Arguments.trial("", options), seed);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(e.getMessage());
+        }
+    }
+
+    /** With one key per group, requests often meet, and every group has work. */
+    private Session ofNode(Target target, List<String> options) {
+        Trial trial = target.trials(options).getFirst();
+        int keys = Math.max(1, trial.workload().groups(trial.options()).size());
+        var given = new ArrayList<>(options);
+        given.addAll(List.of("--key-count", String.valueOf(keys)));
+        return Session.of(target.file(), target.trials(given).getFirst(), seed);
     }
 
     /** Whether the file is the starter of a find-the-bug exercise, in the course or in a workspace. */

@@ -60,7 +60,7 @@ public final class Compilation {
     }
 
     /** @param sources a node, followed by its companions */
-    static Map<String, byte[]> ofNode(List<NodeSource> sources) throws SourceProblem {
+    public static Map<String, byte[]> ofNode(List<NodeSource> sources) throws SourceProblem {
         var compiled = sources.getFirst().compiled();
         if (compiled.isPresent()) {
             return compiled.get().classes();

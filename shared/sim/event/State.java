@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -156,7 +157,7 @@ final class State {
         boolean ordered = collection instanceof List
                 || collection instanceof SortedSet
                 || collection instanceof LinkedHashSet
-                || !(collection instanceof Set);
+                || !(collection instanceof Set || collection instanceof PriorityQueue);
         return (ordered ? words : words.sorted()).toList();
     }
 

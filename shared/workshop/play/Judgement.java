@@ -34,7 +34,7 @@ record Judgement(Replay run, String preface, Optional<String> excuse, Diagnosis 
         static final Diagnosis NONE = new Diagnosis(List.of(), Optional.empty());
     }
 
-    /** For a run that has passed, or has not been judged. */
+    /** For a run that has passed or has not been judged, and for a service, whose anomalies name their usual causes. */
     static Judgement withoutDiagnosis(Replay played) {
         return new Judgement(played, "", Optional.empty(), Diagnosis.NONE);
     }

@@ -11,13 +11,17 @@ import java.util.Optional;
 /** A node's source file, and the latest version of it that could run. */
 final class LiveSource {
     private final Path file;
+    private final Optional<ServiceFiles> serviceFiles;
+    private Optional<LoadedService> service = Optional.empty();
     private List<NodeSource> sources = List.of();
     private Optional<Nodes> nodes = Optional.empty();
     private NodeSource running;
     private Optional<String> problem = Optional.empty();
 
-    LiveSource(Path file) {
+    /** @param serviceFiles is empty unless the file has a replicated service */
+    LiveSource(Path file, Optional<ServiceFiles> serviceFiles) {
         this.file = file;
+        this.serviceFiles = serviceFiles;
     }
 
     /** Compiles the file if it, or one that it names in {@code //SOURCES}, has changed. Returns whether one has. */
@@ -28,7 +32,7 @@ final class LiveSource {
             sources = List.of();
             sources = read();
             if (!sources.equals(sourcesBefore)) {
-                nodes = Optional.of(sources.getFirst().load());
+                load();
                 running = sources.getFirst();
                 problem = Optional.empty();
             }
@@ -38,7 +42,19 @@ final class LiveSource {
         return !sources.equals(sourcesBefore) || !problem.equals(problemBefore);
     }
 
+    private void load() throws SourceProblem {
+        if (serviceFiles.isPresent()) {
+            service = Optional.of(LoadedService.of(sources));
+            nodes = service.map(LoadedService::nodes);
+        } else {
+            nodes = Optional.of(sources.getFirst().load());
+        }
+    }
+
     private List<NodeSource> read() throws SourceProblem {
+        if (serviceFiles.isPresent()) {
+            return serviceFiles.get().read(file);
+        }
         var all = new ArrayList<>(List.of(NodeSource.read(file)));
         all.addAll(all.getFirst().companions());
         return all;
@@ -59,6 +75,10 @@ final class LiveSource {
 
     Optional<Nodes> nodes() {
         return nodes;
+    }
+
+    Optional<LoadedService> service() {
+        return service;
     }
 
     /** Returns why the file cannot run as it is now. */

@@ -20,6 +20,7 @@ import sim.fault.Act;
  * @param verdict {@code pass}, {@code fail} or {@code vacuous}; empty if the run has neither been judged nor failed
  * @param canUndo whether the user has removed several actions at once, and done nothing since
  * @param clientsPerNode the most that a node has
+ * @param serviceFields the state of a replicated service, or null if the source has none
  */
 record PageState(
         int revision,
@@ -38,7 +39,8 @@ record PageState(
         boolean canUndo,
         List<Operations.Example> examples,
         int clientsPerNode,
-        SavedTest test) {
+        SavedTest test,
+        List<String> serviceFields) {
     static final long NANOS_PER_MICRO = 1_000;
 
     /** @param time when it happened. Until the run is judged, the page shows it only from then on. */

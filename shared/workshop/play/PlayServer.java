@@ -39,6 +39,7 @@ public final class PlayServer implements AutoCloseable {
     private static final String PAGE_FOLDER = "shared/workshop/play/page";
     private static final List<String> SCRIPTS = List.of(
             "session.js",
+            "request-value.js",
             "requests.js",
             "faults.js",
             "messages.js",

@@ -44,9 +44,9 @@ public final class Session {
     private record Position(Plan plan, long timeNanos, boolean isJudged) {}
 
     private final LiveSource source;
-    private final Trial base;
     private final long seed;
-    private final Operations<?> operations;
+    private Trial base;
+    private Operations<?> operations;
     private Position initial = new Position(Plan.EMPTY, 0, false);
     private Position position = initial;
     private Replay latest;
@@ -59,9 +59,9 @@ public final class Session {
 
     private int revision;
 
-    private Session(Path file, Trial trial, long seed) {
+    private Session(LiveSource source, Trial trial, long seed) {
         UserError.unlessBetween("--node-count", trial.options().nodeCount(), 1, MAX_NODES);
-        this.source = new LiveSource(file);
+        this.source = source;
         this.base = trial.with(Limits.NONE).with(trial.options().struckBy(false, Set.of()));
         this.seed = seed;
         this.operations = new Operations<>(trial.workload(), trial.options(), seed);
@@ -73,7 +73,12 @@ public final class Session {
      * stage ends with its audit.
      */
     public static Session of(Path file, Trial trial, long seed) {
-        return new Session(file, trial.audited(), seed);
+        return new Session(new LiveSource(file, Optional.empty()), trial.audited(), seed);
+    }
+
+    /** Starts a replicated service with no actions. Its own requests replace the trial's workload. */
+    public static Session ofService(Path file, ServiceFiles files, Trial trial, long seed) {
+        return new Session(new LiveSource(file, Optional.of(files)), trial, seed);
     }
 
     /** Starts with a check's shrunk failure, in the form in which {@code --save-test} writes it. */
@@ -86,7 +91,7 @@ public final class Session {
     /** Starts with the operations and the faults of a run in which messages took random times. It needs its history. */
     static Session of(Path file, Failure failure) {
         Trial trial = failure.trial();
-        var session = new Session(file, trial, failure.seed());
+        var session = new Session(new LiveSource(file, Optional.empty()), trial, failure.seed());
         Outcome outcome = failure.outcome();
         Script script = trial.script().orElseGet(() -> Script.ofMainPhase(outcome.history(), trial.options()));
         if (script.cues().size() + 2 * outcome.faults().entries().size() > Plan.MAX_ACTIONS) {
@@ -115,10 +120,16 @@ public final class Session {
         if (source.refresh()) {
             revision++;
             if (source.problem().isEmpty()) {
+                source.service().ifPresent(this::offerRequestsOf);
                 moveTo(position);
             }
         }
         return revision;
+    }
+
+    private void offerRequestsOf(LoadedService service) {
+        base = base.with(new ServiceCalls(service.requests()));
+        operations = new Operations<>(base.workload(), base.options(), seed);
     }
 
     /** @throws UserError if the command cannot be carried out */
@@ -173,6 +184,9 @@ public final class Session {
 
     /** Returns a JUnit test that makes the run that the last verdict is about. */
     synchronized String test() {
+        if (source.service().isPresent()) {
+            throw new UserError("A service's run cannot be saved as a test. Write one with @SimulationTest.");
+        }
         if (!position.isJudged()) {
             throw new UserError("Judge the run first.");
         }
@@ -249,7 +263,9 @@ public final class Session {
             throw new UserError("The checker cannot judge these requests: " + e.getMessage() + ". Remove one of them.");
         }
         position = next;
-        judgement = next.isJudged() && latest.verdict() == Verdict.FAIL
+        judgement = next.isJudged()
+                        && latest.verdict() == Verdict.FAIL
+                        && source.service().isEmpty()
                 ? Judgement.ofFailure(latest, next.plan(), plan -> whole(plan, next.timeNanos()), source)
                 : Judgement.withoutDiagnosis(latest);
         revision++;
@@ -263,6 +279,9 @@ public final class Session {
     private Replay whole(Plan plan, long endNanos) {
         Trial trial = trial(plan.ending(endNanos, _ -> true), endNanos);
         Replay plain = Replay.judged(nodes(), trial, seed);
+        if (source.service().isPresent()) {
+            return Replicas.compared(plain, source.service().get().fields());
+        }
         // The further reads lengthen the run, which must not hide a failure of the shorter one.
         return FinalReads.addedTo(trial)
                 .map(longer -> Replay.judged(nodes(), longer, seed))
@@ -299,6 +318,7 @@ public final class Session {
                     false,
                     List.of(),
                     0,
+                    null,
                     null);
         }
         var run = ReportedRun.of(subject, "", latest.outcome(), Optional.of(latest.trace()));
@@ -323,7 +343,8 @@ public final class Session {
                 discarded.isPresent(),
                 operations.examples(position.plan()),
                 Math.ceilDiv(base.options().concurrency(), base.options().nodeCount()),
-                savedTest());
+                savedTest(),
+                source.service().map(LoadedService::fields).orElse(null));
     }
 
     /**

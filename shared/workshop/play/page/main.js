@@ -37,10 +37,11 @@ function showState(session) {
   if (!session.state) {
     return;
   }
-  const { subject, problem, run } = session.state;
+  const { subject, problem, run, serviceFields } = session.state;
   document.title = `Play ${subject}`;
   announce(byId("subject"), subject);
   announce(byId("problem"), problem && run ? `${problem}\nThe cluster still runs the last version that could start.` : problem);
+  byId("save-test").hidden = serviceFields !== null;
   byId("board").hidden = session.run === null;
 }
 
@@ -82,7 +83,7 @@ async function showPage() {
     button("Next change", () => session.enqueue(() => goToNextChange(session)), { class: "steps-ahead" }),
     button("Skip 1 s", () => session.enqueue(skip), { class: "steps-ahead" }),
     button("Start over", () => session.enqueue(() => startOver(session))),
-    button("Save as test", () => session.enqueue(() => saveTest(session))),
+    button("Save as test", () => session.enqueue(() => saveTest(session)), { id: "save-test" }),
     button("Judge", () => session.enqueue(() => judge(session)), { class: "primary" }));
   setUpRequests(session);
   setUpReplies(session);

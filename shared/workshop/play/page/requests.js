@@ -9,17 +9,15 @@ function setUpRequests(session) {
   const operation = element("select", { "aria-label": "Operation" });
   const node = element("select", { "aria-label": "Node that gets the request" });
   const client = element("select", { "aria-label": "Client of that node", title: "A client makes one request at a time." });
-  const value = element("input", { type: "text", "aria-label": "Value, as JSON", spellcheck: "false" });
+  const value = new RequestValue();
   const load = element("input", { type: "checkbox" });
   const form = element("form", {},
     element("div", { class: "controls" }, operation, "at", node, element("label", {}, load, " Background load")),
-    element("div", { class: "controls" }, client, value, element("button", { class: "primary" }, "Send")));
+    element("div", { class: "controls" }, client, value.element, element("button", { class: "primary" }, "Send")));
   byId("requests").append(form);
 
-  const prefill = () => {
-    value.value = session.state?.examples.find(example => example.operation === operation.value)?.value ?? "";
-    value.disabled = value.value === "";
-  };
+  const example = () => session.state?.examples.find(each => each.operation === operation.value)?.value ?? "";
+  const prefill = () => value.prefill(example(), Boolean(session.state?.serviceFields));
   operation.addEventListener("change", prefill);
   form.addEventListener("submit", async event => {
     event.preventDefault();
@@ -29,7 +27,7 @@ function setUpRequests(session) {
       node: node.value,
       client: client.selectedIndex,
       operation: operation.value,
-      value: value.value,
+      value: value.json,
     });
     if (session.state !== before) {
       prefill();
@@ -43,7 +41,7 @@ function setUpRequests(session) {
     offer(client, Array.from({ length: state.clientsPerNode }, (_, index) => `client ${index + 1}`));
     client.hidden = state.clientsPerNode < 2;
     const isNew = offer(operation, state.examples.map(example => example.operation));
-    if (isNew) {
+    if (isNew || !value.hasFieldsOf(example())) {
       prefill();
     }
     load.checked = state.actions.findLast(action => action.time <= session.player.time)?.load ?? false;

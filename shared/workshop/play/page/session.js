@@ -22,6 +22,7 @@ const SERVER_GONE = "The server does not answer. Start play again, and open its 
  * @property {{operation: string, value: string}[]} examples
  * @property {number} clientsPerNode
  * @property {{className: string, folder: string, command: string} | null} test
+ * @property {string[] | null} serviceFields
  */
 
 /** @typedef {{type: string} & Record<string, string | number | boolean | string[]>} PlayCommand */
@@ -131,7 +132,7 @@ class Session extends EventTarget {
       const lastActive = Math.max(time, this.run.time(this.run.events.length - 1), state.from);
       this.player.isLive = true;
       this.player.time = time;
-      this.view.show(this.run, { from: state.from, until: Math.min(state.until, lastActive) });
+      this.view.show(this.run, { from: state.from, until: Math.min(state.until, lastActive) }, state.serviceFields);
     }
     this.dispatchEvent(new Event("state"));
   }

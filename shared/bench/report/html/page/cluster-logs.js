@@ -207,11 +207,28 @@ class ClusterLogs {
 }
 
 /**
+ * Returns the type and the fields of the request that a replicated service's entry carries, or "".
+ * @param {string} json
+ * @returns {string}
+ */
+function requestIn(json) {
+  const fields = new Map(/^[{[]/.test(json) ? jsonFields(json) : []);
+  if (fields.has('"type"') && fields.has('"request"')) {
+    return `{"type":${fields.get('"type"')},"request":${fields.get('"request"')}}`;
+  }
+  return [...fields].map(([name, value]) => requestIn(value || name)).find(Boolean) ?? "";
+}
+
+/**
  * Returns the values of what tends to be the command: the first inner record with a name, or else the last one.
  * Of a command that only carries another to its shard, it returns the inner one.
  * @param {string} entry
  */
 function commandValues(entry) {
+  const request = requestIn(entry);
+  if (request !== "") {
+    return abbreviate(valuesOf(request), 3 * CELL_LENGTH);
+  }
   const text = entry.slice(Math.max(0, entry.lastIndexOf('"command":{')));
   const named = text.search(/\{"(name|type)":/);
   const start = named >= 0 ? named : Math.max(0, text.lastIndexOf('{"'));

@@ -50,9 +50,13 @@ class ClusterView {
    * Shows a run, which must have an event, in place of any earlier one.
    * @param {Run} run
    * @param {TimeRange} range
+   * @param {string[] | null} mainFields those to show beside the logs, if the caller knows which matter
    */
-  show(run, range = {}) {
+  show(run, range = {}, mainFields = null) {
     const { all, main } = surveyFields(run);
+    if (mainFields) {
+      this.#chosenFields ??= [...main.filter(isLogList), ...mainFields];
+    }
     const members = new ClusterMembers(run);
     this.#shown = { run, map: new ClusterMap(members), fields: new ClusterFields(members), mainFields: main };
     this.#drawnEvent = NONE;
