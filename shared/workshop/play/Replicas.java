@@ -39,7 +39,7 @@ final class Replicas {
 
     private Replicas() {}
 
-    /** Returns the run, which fails if its replicas differ, and is vacuous if they cannot be compared. */
+    /** Returns the run, which fails if a handler threw or the replicas differ. It is vacuous if one lags behind. */
     static Replay compared(Replay replay, List<String> stateFields) {
         if (replay.verdict() == Verdict.FAIL || replay.run().wasStopped()) {
             return replay;
@@ -54,6 +54,11 @@ final class Replicas {
 
     private static Outcome judge(Replay replay, List<String> stateFields) {
         Outcome outcome = replay.run().outcome();
+        for (Event event : replay.trace().events()) {
+            if (event instanceof Event.Threw threw && threw.errorCode().isEmpty()) {
+                return outcome.withOnly(List.of(Anomaly.fails("exception", 1, describe(threw))));
+            }
+        }
         if (replay.trace().events().stream().anyMatch(Event.Unseen.class::isInstance)) {
             return outcome.vacuous("the state is too large to record, so the replicas cannot be compared");
         }
@@ -76,6 +81,11 @@ final class Replicas {
                 .findFirst()
                 .map(behind -> outcome.vacuous(behind.id() + " has not caught up, so it cannot be compared"))
                 .orElse(outcome);
+    }
+
+    private static String describe(Event.Threw threw) {
+        String place = threw.frames().isEmpty() ? "" : " at " + threw.frames().getFirst();
+        return threw.node() + " threw " + threw.type() + place + ". To refuse a request, throw an RpcError.";
     }
 
     private static Optional<String> difference(Replica one, Replica other, List<String> stateFields) {
