@@ -13,6 +13,7 @@
 //SOURCES Accessibility.java Exhibition.java OtherBrowser.java PlayPage.java PlayServer.java Reports.java
 //SOURCES StaticHost.java Visitor.java
 //SOURCES ../testing/FullRun.java ../testing/Matrix.java
+//SOURCES ../testing/Texts.java
 //FILES junit-platform.properties=../resources/junit-platform.properties
 //MAIN browser.BookInBrowser
 
