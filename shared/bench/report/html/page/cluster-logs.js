@@ -9,6 +9,8 @@ const SLOTS = "slots";
 const MAP_ENTRY_NAME = /^(.*)\[(\d{1,15})\]$/;
 const COMMIT_INDEX_NAME = /(^|\.)commitIndex$/;
 const SNAPSHOT_INDEX_NAME = /(^|\.)(lastIncluded|snapshot)Index$/;
+/** An operation of the Raft library's own, such as "checkpoint, format 1". Its arguments mean nothing to a reader. */
+const LIBRARY_OPERATION = /"name":"([^"]+), format \d+"/;
 const TERM_NAMES = new Set(['"term"', '"epoch"', '"view"', '"ballot"']);
 const MIN_LOG_COLUMNS = 5;
 const MAX_LOG_COLUMNS = 8;
@@ -230,6 +232,10 @@ function commandValues(entry) {
     return abbreviate(valuesOf(request), 3 * CELL_LENGTH);
   }
   const text = entry.slice(Math.max(0, entry.lastIndexOf('"command":{')));
+  const ofLibrary = LIBRARY_OPERATION.exec(text);
+  if (ofLibrary) {
+    return ofLibrary[1];
+  }
   const named = text.search(/\{"(name|type)":/);
   const start = named >= 0 ? named : Math.max(0, text.lastIndexOf('{"'));
   const [upToFirstList] = text.slice(start).split(/\],"\w+":/); // Later fields would look like more of its elements.
