@@ -229,7 +229,7 @@ class JudgedRunTest {
         open("3c", SENDS_ONCE);
         at(100, new Command.Crash("n1"));
         at(100, new Command.Pause("n2"));
-        at(101, new Command.Request("n0", "broadcast", "7"));
+        at(102, new Command.Request("n0", "broadcast", "7"));
         at(102, new Command.Restart("n1"));
         assertEquals(List.of("n1 crashes", "n2 is paused"), idle(at(102, new Command.Resume("n2"))));
 
