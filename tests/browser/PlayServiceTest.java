@@ -54,6 +54,7 @@ class PlayServiceTest {
             field(page, "text").fill("bake");
             play.press("Send", SKIP, SKIP, SKIP);
             assertEquals(3, copiesOf("add bake", page));
+            assertEquals(1, page.locator(".log-table").count());
             assertEquals(3, page.locator("[data-field='service.lastId']").count());
 
             String old = play.leader();

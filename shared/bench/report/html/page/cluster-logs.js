@@ -142,7 +142,8 @@ class ClusterLogs {
     const hasPlaceholder = this.run.initialFields.some(field =>
       this.run.texts[field.name] === name && field.elements.length === 1);
     const origin = commitIndex === undefined || hasPlaceholder ? 0 : 1;
-    const firstIndex = origin + (this.#integer(server, SNAPSHOT_INDEX_NAME) ?? 0);
+    const ofLog = { ...server, fields: server.fields.filter(field => isWithin(field.name, name.split(".", 1)[0])) };
+    const firstIndex = origin + (this.#integer(ofLog, SNAPSHOT_INDEX_NAME) ?? this.#integer(server, SNAPSHOT_INDEX_NAME) ?? 0);
     const entries = server.fields.filter(field => logOf(field) === name).flatMap(field => {
       const start = field.isCollection ? firstIndex : indexInLog(field.name);
       return field.elements.map((text, position) => ({ index: start + position, text, field: field.name }));

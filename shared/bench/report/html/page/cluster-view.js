@@ -50,12 +50,12 @@ class ClusterView {
    * Shows a run, which must have an event, in place of any earlier one.
    * @param {Run} run
    * @param {TimeRange} range
-   * @param {string[] | null} mainFields those to show beside the logs, if the caller knows which matter
+   * @param {string[] | null} mainFields those to show beside the field `log`, if the caller knows which matter
    */
   show(run, range = {}, mainFields = null) {
     const { all, main } = surveyFields(run);
     if (mainFields) {
-      this.#chosenFields ??= [...main.filter(isLogList), ...mainFields];
+      this.#chosenFields ??= [...main.filter(name => isLogList(name) && isWithin(name, "log")), ...mainFields];
     }
     const members = new ClusterMembers(run);
     this.#shown = { run, map: new ClusterMap(members), fields: new ClusterFields(members), mainFields: main };
