@@ -82,7 +82,7 @@ class PlayServiceTest {
             assertTrue(page.getByText("Save as test").isHidden(), "offers a test that it cannot write");
 
             Files.writeString(file, Files.readString(file).replace("now().plus(", "Instant.now().plus("));
-            assertContains(page.textContent("#verdict.fail"), "replicas", "wall clock");
+            assertContains(page.textContent("#verdict.fail"), "differ", "jobs");
         }
     }
 }
