@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.BoundingBox;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -350,6 +351,26 @@ class PuzzleTest {
             double top = page.locator(part).first().boundingBox().y;
             assertTrue(top >= 0 && top < PHONE_HEIGHT, part + " is at " + top + " px");
         }
+    }
+
+    @Test
+    void aPuzzlesEndingIsOnALowScreen(Page page) {
+        page.setViewportSize(1366, 640);
+        page.navigate(visitor.address("5c.html") + "#play2-TrustAStaleCache-0");
+        Locator moves = page.locator(".puzzle-row button");
+        moves.last().waitFor();
+        while (moves.count() > 0) {
+            moves.last().press("Enter");
+        }
+        PlaywrightAssertions.assertThat(page.locator(":focus:has-text('The run is over')"))
+                .isInViewport();
+
+        page.locator("button:text-is('Start again')").click();
+        Locator win = page.getByText("You win");
+        while (win.count() == 0) {
+            pressShowMe(page, 1);
+        }
+        PlaywrightAssertions.assertThat(win).isInViewport();
     }
 
     @Test

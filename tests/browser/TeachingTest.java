@@ -154,6 +154,21 @@ class TeachingTest {
     }
 
     @Test
+    void aPuzzlesNotesListTheMovesThatWinIt(Page page) {
+        page.navigate(visitor.address("slides-log.html"));
+        String notes = page.locator("section:has(iframe[src$=cache-puzzle]) .notes p")
+                .first()
+                .textContent();
+
+        page.navigate(visitor.address("5c.html") + "#play2-TrustAStaleCache-0");
+        for (String move : notes.replace("To win: ", "").split(", then ")) {
+            String label = move.replaceFirst("(.+?) \\((.+)\\)", "$2: $1");
+            page.getByLabel(label).first().click();
+        }
+        assertTrue(page.getByText("You win").isVisible(), "these moves do not win: " + notes);
+    }
+
+    @Test
     @FullRun
     void theSlidesFollowTheSpeakersWindowAndPrint(Page page) {
         int slides = open(page, PLANS.getFirst());
