@@ -59,6 +59,16 @@ final class Fingerprint {
         return new Fingerprint(value, true);
     }
 
+    /** For a map or set that keeps the order of insertion. That order counts as a sorted collection's does. */
+    static Fingerprint withOrder(Object value) {
+        Fingerprint fingerprint = of(value);
+        Object keys = value instanceof Map<?, ?> map ? map.keySet() : value;
+        if (keys instanceof Collection<?> elements) {
+            fingerprint.sortOrders.add(of(new ArrayList<>(elements)).hash);
+        }
+        return fingerprint;
+    }
+
     /** For a value whose lists may be copies of sets. */
     static Fingerprint ignoringOrder(Object value) {
         return new Fingerprint(value, false);

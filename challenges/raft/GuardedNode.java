@@ -46,7 +46,8 @@ abstract class GuardedNode extends LargeStateNode {
         if (notice.term() >= currentTerm && log.lastIndex() < notice.matchIndex()) {
             String message = id() + " has lost entries: it acknowledged the log up to index " + notice.matchIndex()
                     + ", but has it only up to " + log.lastIndex() + ". Its disk may be an old copy, from a backup."
-                    + " Put the current one back, or replace the node as docs/real-network.adoc#replace describes";
+                    + " Replace its whole folder, including " + LOSS_FILE + ", with the current one, or replace the"
+                    + " node as docs/real-network.adoc#replace describes";
             disk.replace(LOSS_FILE, message.getBytes(UTF_8)); // After a restart, the node must not vote either.
             disk.sync();
             throw new FatalError(message);

@@ -6,11 +6,17 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import node.Json;
 import node.Request;
@@ -141,12 +147,7 @@ public final class ServiceClient implements AutoCloseable {
 
     /** @throws IOException if another attempt may succeed */
     private JsonNode attempt(URI node, String body, Duration limit) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(node)
-                .timeout(limit)
-                .POST(BodyPublishers.ofString(body))
-                .build();
-        JsonNode reply =
-                Json.MAPPER.readTree(http.send(request, BodyHandlers.ofString()).body());
+        JsonNode reply = Json.MAPPER.readTree(exchange(node, body, limit));
         if (isError(reply) && !errorIn(reply).isWorthAnotherTry()) {
             throw errorIn(reply);
         }
@@ -154,6 +155,22 @@ public final class ServiceClient implements AutoCloseable {
             throw new IOException("it replied " + reply);
         }
         return reply;
+    }
+
+    /** The timeout of an {@code HttpRequest} would end with the response's headers, and not cover its body. */
+    private String exchange(URI node, String body, Duration limit) throws IOException, InterruptedException {
+        HttpRequest request =
+                HttpRequest.newBuilder(node).POST(BodyPublishers.ofString(body)).build();
+        Future<HttpResponse<String>> response = http.sendAsync(request, BodyHandlers.ofString());
+        try {
+            return response.get(limit.toNanos(), TimeUnit.NANOSECONDS).body();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        } catch (TimeoutException _) {
+            throw new HttpTimeoutException("it did not reply in time");
+        } finally {
+            response.cancel(true);
+        }
     }
 
     private static ObjectNode bodyOf(Record request) {

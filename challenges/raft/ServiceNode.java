@@ -1,6 +1,6 @@
+//SOURCES Checkpoints.java
 //SOURCES GuardedNode.java
 //SOURCES MajorityClock.java
-//SOURCES ReplicaComparison.java
 //SOURCES Service.java
 //SOURCES ServiceCall.java
 //SOURCES ServiceMachine.java
@@ -41,7 +41,7 @@ public class ServiceNode extends GuardedNode implements ServesClients {
 
     private final ServiceMachine machine;
     private final MajorityClock clock;
-    private final ReplicaComparison comparison;
+    private final Checkpoints checkpoints;
     private final SessionExpiry expiry;
 
     /** @param service a new one, because the node rebuilds its state from the disk */
@@ -61,16 +61,16 @@ public class ServiceNode extends GuardedNode implements ServesClients {
         timeouts = new Timeouts(electionTimeout);
         machine = service.machine;
         clock = new MajorityClock(this);
-        comparison = new ReplicaComparison(this, machine);
+        checkpoints = new Checkpoints(this, machine);
         expiry = new SessionExpiry(sessions, machine.parts);
 
         on(Sessions.RaftSession.class, _ -> openSession());
         on(Sessions.RaftRequest.class, this::serveInSession);
         on(MajorityClock.ClockReading.class, clock::receive);
-        on(ReplicaDigest.class, comparison::receive);
+        on(ReplicaDigest.class, checkpoints.comparison::receive);
         machine.runOn(this);
         whenInitialised(() -> machine.handlers.requireReadable(log, ServiceNode::requestIn));
-        atMostEvery(REPORT_INTERVAL, clock::sendReading);
+        every(REPORT_INTERVAL, clock::sendReading);
         every(REPORT_INTERVAL, this::appendCheckpointIfDue);
     }
 
@@ -87,7 +87,7 @@ public class ServiceNode extends GuardedNode implements ServesClients {
     final <M extends Record & Request<R>, R extends Record> void accept(Class<M> type) {
         Class<R> replyType = Json.replyOf(type);
         try {
-            on(type, (M request) -> Json.fromTree(execute(callOf(request, recentCommitIndex())), replyType));
+            on(type, (M request) -> Json.fromTree(execute(callOf(request, recentCommitIndex(), 0)), replyType));
         } catch (IllegalStateException taken) { // The service has checked that its own types differ.
             throw new IllegalStateException(
                     "the node has a message of its own called " + type.getSimpleName()
@@ -108,7 +108,8 @@ public class ServiceNode extends GuardedNode implements ServesClients {
             throw new RpcError(RpcError.MALFORMED_REQUEST, "the session must be one that raft_session has returned");
         }
         String type = envelope.request().path("type").asString("");
-        Operation call = callOf(read(envelope.request(), type), Long.parseLong(session.group(1)));
+        long checksum = Fingerprint.of(envelope.request()).hash();
+        Operation call = callOf(read(envelope.request(), type), Long.parseLong(session.group(1)), checksum);
         knownLeader();
         Result result = submit(new Command(envelope.session(), envelope.sequence(), call));
 
@@ -127,9 +128,9 @@ public class ServiceNode extends GuardedNode implements ServesClients {
     }
 
     /** The leader fills in the time. */
-    private static Operation callOf(Record request, long sentAfter) {
+    private static Operation callOf(Record request, long sentAfter, long checksum) {
         Operation operation = CommandHandlers.toOperation(request);
-        return new ServiceCall(operation, Instant.EPOCH, Optional.of(sentAfter)).toOperation();
+        return new ServiceCall(operation, Instant.EPOCH, Optional.of(sentAfter), checksum).toOperation();
     }
 
     private long recentCommitIndex() {
@@ -156,7 +157,7 @@ public class ServiceNode extends GuardedNode implements ServesClients {
 
     private void appendCheckpointIfDue() {
         if (role == Role.LEADER) {
-            comparison.appendCheckpointIfDue();
+            checkpoints.appendIfDue();
         }
     }
 
@@ -176,11 +177,16 @@ public class ServiceNode extends GuardedNode implements ServesClients {
                     RpcError.CRASH, "the session has sent a later request, and this one may have taken effect before");
         }
         Operation withTime = call.at(clock.now().orElseThrow()).toOperation();
-        return super.propose(new Command(command.session(), command.sequence(), withTime));
+        Result result = super.propose(new Command(command.session(), command.sequence(), withTime));
+        if (expiry.lastChecksumOf(command.session()) != call.checksum()) {
+            return Result.refusal(
+                    RpcError.MALFORMED_REQUEST, "another request has used this sequence number. Use a higher one");
+        }
+        return result;
     }
 
     private boolean isReadyToServe() {
-        return comparison.isConfirmed() && clock.now().isPresent();
+        return checkpoints.isConfirmed() && clock.now().isPresent();
     }
 
     private boolean mayHaveExpired(Command command, ServiceCall call) {
@@ -192,7 +198,7 @@ public class ServiceNode extends GuardedNode implements ServesClients {
 
     /** An operation that is neither Raft's nor a call has no handler, so a node that meets one stops. */
     private static Optional<Operation> requestIn(Command command) {
-        if (ReplicaComparison.isCheckpoint(command) || Configuration.in(command).isPresent()) {
+        if (Checkpoints.isCheckpoint(command) || Configuration.in(command).isPresent()) {
             return Optional.empty();
         }
         return Optional.of(ServiceCall.in(command).map(ServiceCall::request).orElse(command.operation()));
@@ -200,7 +206,7 @@ public class ServiceNode extends GuardedNode implements ServesClients {
 
     @Override
     void applyNextEntry() {
-        comparison.beginEntry(lastApplied + 1);
+        checkpoints.beginEntry(lastApplied + 1);
         super.applyNextEntry();
     }
 
@@ -209,8 +215,8 @@ public class ServiceNode extends GuardedNode implements ServesClients {
         Optional<ServiceCall> call = ServiceCall.in(command);
         if (call.isPresent()) {
             applyCall(command, call.get());
-        } else if (ReplicaComparison.isCheckpoint(command)) {
-            comparison.apply(command);
+        } else if (Checkpoints.isCheckpoint(command)) {
+            checkpoints.apply(command);
         } else {
             super.applyCommand(command);
         }
@@ -219,12 +225,13 @@ public class ServiceNode extends GuardedNode implements ServesClients {
     private void applyCall(Command command, ServiceCall call) {
         long secondBefore = machine.now().getEpochSecond();
         machine.advanceTo(call.time());
-        if (!mayHaveExpired(command, call)) {
+        boolean isCopy = sessions.resultOf(command).isPresent() || sessions.hasMovedOn(command);
+        if (!isCopy && !mayHaveExpired(command, call)) {
             hints.label("applying", call.request().name()); // For the report on a handler that does not return
             super.applyCommand(new Command(command.session(), command.sequence(), call.request()));
             hints.label("applying", "");
-            expiry.used(command.session(), lastApplied, machine.now());
-            comparison.ranRequest();
+            expiry.used(command.session(), lastApplied, machine.now(), call.checksum());
+            checkpoints.ranRequest();
         }
         if (call.sentAfter().isPresent() && machine.now().getEpochSecond() > secondBefore) {
             expiry.removeIdleSessions(lastApplied, machine.now());
@@ -233,7 +240,7 @@ public class ServiceNode extends GuardedNode implements ServesClients {
 
     /** This is an ordinary error, because a replica that had none would be found to differ. */
     final void overflowed(Operation request, StackOverflowError error) {
-        comparison.overflowed();
+        checkpoints.overflows.add(lastApplied);
         List<StackTraceElement> top =
                 Stream.of(error.getStackTrace()).distinct().limit(5).toList();
         log("the handler of " + request.name() + " overflowed the stack, at " + top);

@@ -15,7 +15,8 @@ import java.util.TreeMap;
 final class SessionExpiry {
     private static final String PART = "#sessions, format 1";
 
-    private record Use(long index, Instant time) {}
+    /** @param checksum of the request that the session ran then */
+    private record Use(long index, Instant time, long checksum) {}
 
     /** A change to this record needs a new format number in {@link #PART}. */
     private record Saved(Map<String, Use> lastUses, long lastRemovedUse) {}
@@ -40,14 +41,19 @@ final class SessionExpiry {
         return !lastUses.containsKey(session) && sentAfter < lastRemovedUse;
     }
 
-    void used(String session, long index, Instant time) {
-        lastUses.put(session, new Use(index, time));
+    void used(String session, long index, Instant time, long checksum) {
+        lastUses.put(session, new Use(index, time, checksum));
+    }
+
+    /** The session must have a result in the table. */
+    long lastChecksumOf(String session) {
+        return lastUses.get(session).checksum();
     }
 
     void removeIdleSessions(long index, Instant now) {
         Map<String, SessionTable.Latest> sessions = table.snapshot();
         for (String session : List.copyOf(sessions.keySet())) {
-            Use last = lastUses.computeIfAbsent(session, _ -> new Use(index, now)); // A snapshot of format 1 has none.
+            Use last = lastUses.computeIfAbsent(session, _ -> new Use(index, now, 0)); // Format 1 has no uses.
             if (Duration.between(last.time(), now).compareTo(Sessions.LIFETIME) > 0) {
                 lastRemovedUse = Math.max(lastRemovedUse, last.index());
                 lastUses.remove(session);

@@ -5,6 +5,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,6 +19,10 @@ final class SnapshotCheck {
     private final Object service;
     private final StateParts parts;
     private final List<Field> fields;
+
+    /** Their author has chosen a {@code LinkedHashMap} or a {@code LinkedHashSet}, so their order is state too. */
+    private final List<Field> orderedFields;
+
     private final String textWhenNew;
     private final Map<Field, Fingerprint> fieldsWhenNew;
 
@@ -31,8 +36,15 @@ final class SnapshotCheck {
         fields = Layout.declaredFieldsOf(service.getClass()).stream()
                 .filter(SnapshotCheck::mayBeState)
                 .toList();
+        orderedFields = fields.stream()
+                .filter(field -> keepsOrderOfInsertion(Layout.read(field, service)))
+                .toList();
         fieldsWhenNew = fingerprints();
         textWhenNew = StateParts.toText(parts.records());
+    }
+
+    private static boolean keepsOrderOfInsertion(Object value) {
+        return value instanceof LinkedHashMap || value instanceof LinkedHashSet;
     }
 
     /** A restart loses a static field too. Constants, such as loggers, are left out. */
@@ -79,7 +91,11 @@ final class SnapshotCheck {
 
     private Map<Field, Fingerprint> fingerprints() {
         var fingerprints = new LinkedHashMap<Field, Fingerprint>();
-        fields.forEach(field -> fingerprints.put(field, Fingerprint.of(Layout.read(field, service))));
+        for (Field field : fields) {
+            Object value = Layout.read(field, service);
+            boolean hasOrder = orderedFields.contains(field);
+            fingerprints.put(field, hasOrder ? Fingerprint.withOrder(value) : Fingerprint.of(value));
+        }
         size = fingerprints.values().stream().mapToLong(Fingerprint::size).sum();
         return fingerprints;
     }
@@ -101,7 +117,7 @@ final class SnapshotCheck {
     private FatalError unsorted(Field field) {
         return failure(
                 field,
-                "is not sorted as before when a snapshot is restored. Save its elements in a list, and add them to a"
+                "does not keep its order when a snapshot is restored. Save its elements in a list, and add them to a"
                         + " collection that has the same order");
     }
 

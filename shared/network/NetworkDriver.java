@@ -106,7 +106,7 @@ final class NetworkDriver implements Driver, ClientServer.Backend {
     }
 
     private String greetingTo(String process) {
-        return "gossip-glomers 2: to %s, %s nodes of %s, from "
+        return "gossip-glomers 3: to %s, %s nodes of %s, from "
                 .formatted(ProcessNames.original(process), options.nodes().size(), program);
     }
 

@@ -102,7 +102,8 @@ class ChallengesTest {
                         "//JAVA 25+",
                         Files.readAllLines(Path.of("shared/node/Json.java")).getFirst(),
                         "//SOURCES ../shared/node/package-info.java",
-                        usesStores ? "//SOURCES ../shared/kv/package-info.java" : "")
+                        usesStores ? "//SOURCES ../shared/kv/package-info.java" : "",
+                        challenge.endsWith("8a.java") ? "//SOURCES raft/Timeouts.java" : "")
                 .filter(line -> !line.isEmpty())
                 .toList();
         assertEquals(expected, head.subList(0, head.size() - 1));

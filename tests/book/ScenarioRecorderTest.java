@@ -119,20 +119,30 @@ class ScenarioRecorderTest {
     @Test
     void eachScenarioFollowsItsChaptersFirstAttempt() throws IOException {
         for (Scenario scenario : Scenarios.ALL) {
-            Path solution = Path.of(scenario.setup().solution()).getFileName();
-            Path ownPage = Path.of("challenges", solution.toString().replace(".java", ".adoc"));
-            Path chapter = Files.exists(ownPage)
-                    ? ownPage
-                    : Path.of("challenges", solution.toString().replaceFirst("[-.].*", ".adoc"));
+            String file = "docs/scenarios/" + scenario.getClass().getSimpleName() + ".java";
+            Path chapter = pageThatShows(file, scenario);
             String text = Files.readString(chapter);
-            int begin = text.indexOf("== A first attempt");
+            int begin = Math.max(0, text.indexOf("== A first attempt"));
             int end = Math.max(text.indexOf("== The idea"), text.indexOf("[[the-idea]]"));
             String attempt =
                     Path.of(scenario.setup().firstAttempt()).getFileName().toString();
-            String file = "docs/scenarios/" + scenario.getClass().getSimpleName() + ".java";
             assertTrue(text.indexOf(file) > end, chapter + " must show " + file + " after its idea");
             String before = text.substring(begin, text.indexOf(file));
             assertTrue(before.contains(attempt), chapter + " does not introduce " + attempt);
         }
+    }
+
+    /** A stage's chapter can have several pages. */
+    private static Path pageThatShows(String file, Scenario scenario) throws IOException {
+        String stage =
+                Path.of(scenario.setup().solution()).getFileName().toString().replaceFirst("[-.].*", "");
+        try (var pages = Files.newDirectoryStream(Path.of("challenges"), stage + "{,-*}.adoc")) {
+            for (Path page : pages) {
+                if (Files.readString(page).contains(file)) {
+                    return page;
+                }
+            }
+        }
+        throw new AssertionError("no page of stage " + stage + " shows " + file);
     }
 }

@@ -76,6 +76,7 @@ class ServiceSessionsTest {
             assertEquals(22, send(node, add(session, 2, "")).get("code").intValue());
         }
 
+        assertTrue(send("n0", add(session, 2, "other")).toString().contains("has used this sequence number"));
         assertTrue(send("n0", add(session, 1, "a")).toString().contains("has sent a later request"));
         assertEquals(2, notes.add("n0", "b"));
     }

@@ -46,8 +46,9 @@ class SnapshotCheckTest {
         restore keeps old state   | `numbers` keeps its old contents when a snapshot is restored
         field without a getter    | `accounts` has other contents after it is saved and restored
         long in a map of objects  | `values` has other contents
-        comparator                | `descending` is not sorted as before
-        sorted returns unsorted   | `sorted` is not sorted as before
+        comparator                | `descending` does not keep its order
+        sorted returns unsorted   | `sorted` does not keep its order
+        queue in another order    | `queue` does not keep its order
         cycle loses an edge       | `people` has other contents
         long decimal              | cannot keep the state in a snapshot: in the part balance
         random                    | the state has a

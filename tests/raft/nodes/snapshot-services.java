@@ -69,6 +69,7 @@ final class UnitTester extends Node {
         private long count;
         private final AtomicLong atomic = new AtomicLong();
         private Set<Long> numbers = new HashSet<>();
+        private Set<Long> queue = new LinkedHashSet<>();
         private Set<Long> sorted = new TreeSet<>();
         private Set<Long> descending = new TreeSet<>(Comparator.reverseOrder());
         private Map<String, Object> values = new HashMap<>();
@@ -114,6 +115,9 @@ final class UnitTester extends Node {
                 case "sorted returns unsorted" ->
                     put(number -> sorted.add(number))
                             .keep(NumberSet.class, () -> new NumberSet(sorted), saved -> sorted = saved.numbers());
+                case "queue in another order" ->
+                    put(number -> queue.add(-number))
+                            .keep(Sorted.class, () -> new Sorted(new TreeSet<>(queue)), s -> queue = s.numbers());
                 case "long decimal" ->
                     put(_ -> balance = new BigDecimal("7".repeat(11_000)))
                             .keep(Balance.class, () -> new Balance(balance), saved -> balance = saved.balance());
