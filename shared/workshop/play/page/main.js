@@ -84,7 +84,10 @@ async function showPage() {
     button("Skip 1 s", () => session.enqueue(skip), { class: "steps-ahead" }),
     button("Start over", () => session.enqueue(() => startOver(session))),
     button("Save as test", () => session.enqueue(() => saveTest(session)), { id: "save-test" }),
-    button("Judge", () => session.enqueue(() => judge(session)), { class: "primary" }));
+    button("Judge", () => {
+      byId("judging").hidden = false; // Earlier actions may still be under way.
+      return session.enqueue(() => judge(session));
+    }, { class: "primary" }));
   setUpRequests(session);
   setUpReplies(session);
   setUpFaults(session);
