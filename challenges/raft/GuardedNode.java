@@ -21,8 +21,8 @@ abstract class GuardedNode extends LargeStateNode {
     private final Disk disk = new Disk(this);
     private final Condition probeEnded = new Condition(this);
 
-    GuardedNode(StateMachine stateMachine) {
-        super(stateMachine);
+    GuardedNode(StateMachine stateMachine, Timeouts timeouts) {
+        super(stateMachine, timeouts);
         on(AcknowledgedLog.class, this::requireAcknowledgedLog);
         whenInitialised(() -> {
             if (disk.size(LOSS_FILE) > 0) {

@@ -1,12 +1,13 @@
 //SOURCES ../8e.java
+//SOURCES EstimatedSizes.java
 //SOURCES PreVotes.java
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import tools.jackson.databind.JsonNode;
+import node.MonotonicClock;
 
 /**
  * The Raft of stage 8e, for a large state and large entries. Its leader sends no more than a follower takes, and a node
@@ -16,11 +17,6 @@ abstract class LargeStateNode extends MembershipNode {
     /** A message ends with the entry that reaches this size. */
     private static final int MAX_BATCH_BYTES = 256 * 1024;
 
-    /** An estimate for the JSON around each command, and around each value in it. */
-    private static final int BYTES_PER_COMMAND = 100;
-
-    private static final int BYTES_PER_VALUE = 8;
-
     private final PreVotes preVotes = new PreVotes(this, super::startElection);
 
     /** The followers that have not replied since the leader last sent them entries or a snapshot. */
@@ -29,10 +25,40 @@ abstract class LargeStateNode extends MembershipNode {
     /** The last of the entries that the latest snapshot has replaced, as far as a follower still lacked them. */
     private RaftLog discarded = new RaftLog();
 
-    LargeStateNode(StateMachine stateMachine) {
+    private final MonotonicClock clock = new MonotonicClock(this);
+    private final Timeouts shortestTimeouts;
+
+    /** The estimated sizes of the latest snapshot, and of the entries that were applied after it. */
+    private Snapshot measuredSnapshot;
+
+    private long snapshotBytes;
+    private long appliedBytes;
+
+    /** No entry after this index is a configuration. */
+    private long lastChangeIndex;
+
+    /** @param shortestTimeouts they grow if a snapshot takes about as long as they allow */
+    LargeStateNode(StateMachine stateMachine, Timeouts shortestTimeouts) {
         super(stateMachine);
+        this.shortestTimeouts = shortestTimeouts;
+        timeouts = shortestTimeouts;
+        whenInitialised(() -> lastChangeIndex = log.lastIndex());
         on(PreVotes.PreVote.class, preVotes::receiveRequest);
         on(PreVotes.PreVoteReply.class, preVotes::receiveReply);
+    }
+
+    @Override
+    void putEntry(long index, RaftLog.Entry entry) {
+        super.putEntry(index, entry);
+        if (entry.command().flatMap(Configuration::in).isPresent()) {
+            lastChangeIndex = index;
+        }
+    }
+
+    /** Stage 8e searches the log each time, which is slow while it has many uncommitted entries. */
+    @Override
+    List<Configuration> configurations() {
+        return lastChangeIndex <= lastApplied ? List.of(committed) : super.configurations();
     }
 
     @Override
@@ -91,36 +117,37 @@ abstract class LargeStateNode extends MembershipNode {
         for (long index = prevLogIndex + 1; index <= source.lastIndex() && bytes < MAX_BATCH_BYTES; index++) {
             RaftLog.Entry entry = source.get(index);
             batch.add(entry);
-            bytes += entry.command().map(LargeStateNode::bytesOf).orElse(0L);
+            bytes += EstimatedSizes.of(entry);
         }
         return batch;
     }
 
-    private static long bytesOf(Command command) {
-        long bytes = BYTES_PER_COMMAND;
-        for (JsonNode argument : command.operation().arguments()) {
-            bytes += bytesOf(argument);
-        }
-        return bytes;
+    @Override
+    void applyNextEntry() {
+        appliedBytes += EstimatedSizes.of(log.get(lastApplied + 1));
+        super.applyNextEntry();
     }
 
-    /** An estimate, which is much cheaper than writing the JSON. */
-    private static long bytesOf(JsonNode json) {
-        long bytes = BYTES_PER_VALUE + (json.isString() ? json.stringValue().length() : 0);
-        for (Map.Entry<String, JsonNode> field : json.properties()) {
-            bytes += field.getKey().length();
+    @Override
+    boolean hasLogOutgrown(Snapshot last) {
+        if (last != measuredSnapshot) {
+            measuredSnapshot = last;
+            snapshotBytes = EstimatedSizes.of(last);
         }
-        for (JsonNode child : json) {
-            bytes += bytesOf(child);
-        }
-        return bytes;
+        return appliedBytes >= snapshotBytes;
     }
 
     /** The order of a set in the state may differ among replicas, so this does not compare their snapshots. */
     @Override
     void takeSnapshot() {
+        Duration start = clock.now();
         discarded = entriesThatFollowersLack();
         compactLog(currentSnapshot());
+        appliedBytes = 0;
+
+        // A leader sends no heartbeats while it takes a snapshot, and its next one may be twice as large.
+        Duration pause = clock.since(start).multipliedBy(2);
+        timeouts = pause.compareTo(shortestTimeouts.election()) > 0 ? new Timeouts(pause) : shortestTimeouts;
         if (role == Role.FOLLOWER && leader != null) {
             follow(leader); // This node has handled no heartbeats meanwhile, which is not its leader's fault.
         }

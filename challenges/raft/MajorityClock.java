@@ -54,7 +54,8 @@ final class MajorityClock {
             }
         }
         times.sort(Comparator.reverseOrder());
-        return times.stream().skip(members.size() / 2).findFirst();
+        int position = members.size() / 2;
+        return position < times.size() ? Optional.of(times.get(position)) : Optional.empty();
     }
 
     boolean knows(String member) {

@@ -37,7 +37,9 @@ record ServiceCall(Operation request, Instant time, Optional<Long> sentAfter, lo
         call.set("request", request.arguments().getFirst());
         call.put("time_millis", time.toEpochMilli());
         call.put("sent_after", sentAfter.orElseThrow());
-        call.put("checksum", checksum);
+        if (checksum != 0) {
+            call.put("checksum", checksum);
+        }
         return Operation.of(FORMAT_2, call);
     }
 

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * retries it. The session table applies it once, however many copies reach the log.
  */
 public class ServiceNode extends GuardedNode implements ServesClients {
-    /** Taking a large snapshot stops the heartbeats for longer than the stages' timeout. This one is etcd's. */
+    /** A real machine can stall for longer than the stages' timeout. This one is etcd's. */
     private static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
     /** How often the replicas exchange their clocks and, while there are requests, their digests. */
@@ -49,16 +49,15 @@ public class ServiceNode extends GuardedNode implements ServesClients {
         this(service, DEFAULT_ELECTION_TIMEOUT);
     }
 
-    /** @param electionTimeout a follower waits between one and two times this long for its leader */
+    /** @param electionTimeout a follower waits at least this long for its leader, and longer if snapshots are slow */
     @SuppressWarnings("this-escape") // The handlers run only after the node has started.
     public ServiceNode(Service service, Duration electionTimeout) {
         if (electionTimeout.compareTo(ELECTION_TIMEOUT) < 0) {
             throw new IllegalArgumentException("the election timeout must be at least " + ELECTION_TIMEOUT.toMillis()
                     + " ms, which is three heartbeats, but it is " + electionTimeout.toMillis() + " ms");
         }
-        super(service.machine);
+        super(service.machine, new Timeouts(electionTimeout));
         this.service = service;
-        timeouts = new Timeouts(electionTimeout);
         machine = service.machine;
         clock = new MajorityClock(this);
         checkpoints = new Checkpoints(this, machine);
@@ -163,8 +162,11 @@ public class ServiceNode extends GuardedNode implements ServesClients {
 
     @Override
     Result propose(Command command) {
-        applied.await(() -> role != Role.LEADER || isReadyToServe(), timeouts.attempt());
-        if (role != Role.LEADER || !isReadyToServe()) {
+        if (role == Role.LEADER && !checkpoints.isConfirmed()) {
+            applied.await(() -> role != Role.LEADER || isReadyToServe(), timeouts.attempt());
+        }
+        Optional<Instant> time = clock.now();
+        if (role != Role.LEADER || !checkpoints.isConfirmed() || time.isEmpty()) {
             throw new RpcError(RpcError.TEMPORARILY_UNAVAILABLE, id() + " is no leader that a majority agrees with");
         }
         ServiceCall call = ServiceCall.in(command).orElseThrow();
@@ -176,7 +178,7 @@ public class ServiceNode extends GuardedNode implements ServesClients {
             return Result.refusal(
                     RpcError.CRASH, "the session has sent a later request, and this one may have taken effect before");
         }
-        Operation withTime = call.at(clock.now().orElseThrow()).toOperation();
+        Operation withTime = call.at(time.get()).toOperation();
         Result result = super.propose(new Command(command.session(), command.sequence(), withTime));
         if (expiry.lastChecksumOf(command.session()) != call.checksum()) {
             return Result.refusal(

@@ -105,10 +105,7 @@ final class RaftCosts {
     }
 
     private static Nodes withFixedInterval(int interval) throws SourceProblem {
-        return edited(
-                "8d",
-                "isIntervalOver && sizes.ofEntriesUpTo(lastApplied) >= sizes.ofSnapshot(snapshot)",
-                "lastApplied % " + interval + " == 0");
+        return edited("8d", "isIntervalOver && hasLogOutgrown(snapshot)", "lastApplied % " + interval + " == 0");
     }
 
     /** @param prepare runs before the measurement, with a client of the leader */

@@ -149,7 +149,8 @@ final class ClientServer {
     private Response respondTo(byte[] body) {
         // Nodes store JSON in ASCII, which can be three times as long as the body.
         ObjectNode request = body.length > MAX_BODY_BYTES ? null : parse(body);
-        if (request == null || Json.toText(request).length() > MAX_BODY_BYTES) {
+        boolean mayBeTooLong = body.length > MAX_BODY_BYTES / 8;
+        if (request == null || (mayBeTooLong && Json.toText(request).length() > MAX_BODY_BYTES)) {
             String text = "a request can have at most " + MAX_BODY_BYTES + " bytes. A non-ASCII character counts as 6";
             return Response.refusal(HTTP_ENTITY_TOO_LARGE, text);
         }
