@@ -93,7 +93,7 @@ final class SnapshotCheck {
         var fingerprints = new LinkedHashMap<Field, Fingerprint>();
         for (Field field : fields) {
             Object value = Layout.read(field, service);
-            boolean hasOrder = orderedFields.contains(field);
+            boolean hasOrder = orderedFields.contains(field) && keepsOrderOfInsertion(value);
             fingerprints.put(field, hasOrder ? Fingerprint.withOrder(value) : Fingerprint.of(value));
         }
         size = fingerprints.values().stream().mapToLong(Fingerprint::size).sum();

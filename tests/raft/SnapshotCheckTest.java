@@ -48,6 +48,7 @@ class SnapshotCheckTest {
         long in a map of objects  | `values` has other contents
         comparator                | `descending` does not keep its order
         sorted returns unsorted   | `sorted` does not keep its order
+        queue returns sorted      | `queue` does not keep its order
         queue in another order    | `queue` does not keep its order
         cycle loses an edge       | `people` has other contents
         long decimal              | cannot keep the state in a snapshot: in the part balance

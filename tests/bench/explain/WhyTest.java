@@ -24,9 +24,11 @@ class WhyTest {
         Path original = Path.of("challenges", solution + ".java").toAbsolutePath();
         String text = Files.readString(original);
         assertTrue(text.contains(right), () -> original + " no longer contains " + right);
-        String changed = text.replaceAll("(?m)^//SOURCES .*", "")
+        String changed = text.replaceAll("(?m)^//SOURCES \\.\\./shared/.*", "")
+                .replace("//SOURCES raft/", "//SOURCES ")
                 .replace(right, wrong)
                 .replace("currentTerm", "myTerm"); // Without this field, no step rule applies.
+        Files.copy(Path.of("challenges/raft/Timeouts.java"), folder.resolve("Timeouts.java")); // 8a builds on it.
         Path file = Files.writeString(folder.resolve(original.getFileName()), changed);
         return Check.line("check " + options, file).out().replaceAll("\\s+", " ");
     }

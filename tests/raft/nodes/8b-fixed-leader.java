@@ -22,7 +22,7 @@ final class FixedLeaderNode extends ReplicationNode {
 
     @Override
     Result propose(Command command) {
-        sessions.applyOnce(command, this::apply);
+        sessions.applyOnce(command, stateMachine::apply);
         return sessions.resultOf(command).orElseThrow(() -> new RpcError(RpcError.TIMEOUT, "a late copy"));
     }
 

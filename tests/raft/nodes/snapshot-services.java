@@ -116,6 +116,9 @@ final class UnitTester extends Node {
                     put(number -> sorted.add(number))
                             .keep(NumberSet.class, () -> new NumberSet(sorted), saved -> sorted = saved.numbers());
                 case "queue in another order" ->
+                    put(number -> queue.add(number))
+                            .keep(Numbers.class, () -> listOf(new TreeSet<>(queue).reversed()), this::restoreQueue);
+                case "queue returns sorted" ->
                     put(number -> queue.add(-number))
                             .keep(Sorted.class, () -> new Sorted(new TreeSet<>(queue)), s -> queue = s.numbers());
                 case "long decimal" ->
@@ -144,6 +147,10 @@ final class UnitTester extends Node {
 
         private void restoreReversed(Numbers saved) {
             numbers = new LinkedHashSet<>(saved.numbers().reversed());
+        }
+
+        private void restoreQueue(Numbers saved) {
+            queue = new LinkedHashSet<>(saved.numbers());
         }
 
         private void open(long number) {
