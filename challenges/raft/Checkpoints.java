@@ -1,3 +1,4 @@
+//SOURCES ServiceNode.java
 //SOURCES ReplicaComparison.java
 //SOURCES StackOverflows.java
 

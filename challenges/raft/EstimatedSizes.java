@@ -1,3 +1,5 @@
+//SOURCES ServiceNode.java
+
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 

@@ -1,3 +1,5 @@
+//SOURCES ServiceNode.java
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,3 +1,4 @@
+//SOURCES ServiceNode.java
 //SOURCES CommandHandlers.java
 //SOURCES ReplicaDigest.java
 //SOURCES SnapshotCheck.java

@@ -1,3 +1,5 @@
+//SOURCES ServiceNode.java
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

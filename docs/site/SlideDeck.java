@@ -184,7 +184,7 @@ final class SlideDeck {
             Element frame = addSlide(step.time, "player").appendElement("iframe");
             frame.attr("src", file + "?only=" + target.id()).attr("title", link.text());
             if (target.is(".puzzle")) {
-                addNote(Entities.escape("To win: " + String.join(", then ", players.winningMoves(target))));
+                addNote(Entities.escape("To win: " + String.join("; ", players.winningMoves(target))));
             }
             return;
         }

@@ -164,12 +164,14 @@ class ScenarioPlayer {
 
   /** The view's own Play button runs through all steps, but must not pass a question that has not been asked. */
   #stopAtQuestion() {
-    const index = this.#currentStep;
-    const step = this.#run.steps[index];
-    const hasEntered = index !== this.#previousStep;
-    this.#previousStep = index;
-    if (hasEntered && this.#view.player.isPlaying && step.question && !this.#asked.has(step)) {
-      this.#playStep(index);
+    const previous = this.#previousStep;
+    const current = this.#currentStep;
+    this.#previousStep = current;
+    // At a high speed, one move can cross several steps.
+    const unasked = this.#run.steps.findIndex((step, index) =>
+      index > previous && index <= current && step.question && !this.#asked.has(step));
+    if (unasked >= 0 && this.#view.player.isPlaying) {
+      this.#playStep(unasked);
     }
   }
 

@@ -161,7 +161,7 @@ class TeachingTest {
                 .textContent();
 
         page.navigate(visitor.address("5c.html") + "#play2-TrustAStaleCache-0");
-        for (String move : notes.replace("To win: ", "").split(", then ")) {
+        for (String move : notes.replace("To win: ", "").split("; ")) {
             String label = move.replaceFirst("(.+?) \\((.+)\\)", "$2: $1");
             page.getByLabel(label).first().click();
         }

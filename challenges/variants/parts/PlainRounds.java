@@ -1,6 +1,8 @@
-import java.time.*;
-import java.util.*;
-import node.*;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import node.Condition;
+import node.Node;
 
 /** Rounds as chapter 5c builds them. The solution's also limit a round's size, and pass a failure on to its callers. */
 final class PlainRounds implements Appender {

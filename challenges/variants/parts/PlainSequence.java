@@ -1,6 +1,7 @@
-import java.util.*;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
-import node.*;
+import node.Node;
 
 /** The sequence as chapter 5c builds it. It claims and reads one slot at a time, so a busy rival can starve it. */
 final class PlainSequence extends Sequence {
