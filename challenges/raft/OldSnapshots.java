@@ -27,7 +27,7 @@ final class OldSnapshots {
         snapshot.set("members", Configuration.initial(nodes).toJson());
         ArrayNode pairs = snapshot.withArrayProperty("pairs");
         // A client of a store can use the same name as a key, but the configuration comes after all keys.
-        int firstCandidate = stateMachine instanceof KeyValueStore ? Math.max(0, pairs.size() - 1) : 0;
+        int firstCandidate = isStore(stateMachine) ? Math.max(0, pairs.size() - 1) : 0;
         for (int i = pairs.size() - 1; i >= firstCandidate; i--) {
             if (nameOf(pairs.get(i)).equals(CONFIGURATION)) {
                 snapshot.set("members", pairs.remove(i).get("value"));
@@ -38,8 +38,13 @@ final class OldSnapshots {
 
     private static String withState(ObjectNode snapshot, StateMachine stateMachine) {
         JsonNode pairs = snapshot.remove("pairs");
-        JsonNode state = stateMachine instanceof KeyValueStore ? pairs : partsIn(pairs);
+        JsonNode state = isStore(stateMachine) ? pairs : partsIn(pairs);
         return Json.toText(snapshot.put("state", Json.toText(state)));
+    }
+
+    /** Unlike {@code instanceof}, this compiles in a workspace whose given store is no {@code StateMachine}. */
+    private static boolean isStore(StateMachine stateMachine) {
+        return KeyValueStore.class.isInstance(stateMachine);
     }
 
     private static JsonNode partsIn(JsonNode pairs) {

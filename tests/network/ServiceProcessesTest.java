@@ -114,6 +114,7 @@ class ServiceProcessesTest {
                 new RecordingClients<Long>(CLIENTS, _ -> 0L, (client, _) -> plus(client % NODES.size(), 1))) {
             killInTurn(NODES, clients);
 
+            postUntilServed(2, "{\"type\":\"read\"}"); // A change is refused while n2 is still starting.
             kill("n1");
             Folders.delete(folder.resolve("n1"));
             start("n1b");
