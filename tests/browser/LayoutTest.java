@@ -68,7 +68,6 @@ class LayoutTest {
     private static final List<Integer> WIDTHS = List.of(1600, 1000, 400);
     private static final int MIN_TEXT_PIXELS = 11;
     private static final int MAX_READY_MILLIS = 1000;
-    private static final int PICTURE_MILLIS = 60_000; // The longest page is 30,000 pixels high.
 
     @RegisterExtension
     final Visitor visitor = new Visitor(WIDTHS.getFirst());
@@ -131,8 +130,7 @@ class LayoutTest {
                     name.replace(".html", "-" + width + "-" + scheme.name().toLowerCase(Locale.ROOT) + ".png");
             page.screenshot(new Page.ScreenshotOptions()
                     .setPath(pictures.get().resolve(file))
-                    .setFullPage(true)
-                    .setTimeout(PICTURE_MILLIS));
+                    .setFullPage(true));
         }
         assertEquals("", page.evaluate(HIDDEN), "hides a part of these");
         assertEquals("", page.evaluate(SMALL_TEXT, MIN_TEXT_PIXELS), "has text below " + MIN_TEXT_PIXELS + " px");

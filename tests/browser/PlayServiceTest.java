@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 class PlayServiceTest {
     private static final int WIDTH = 1366;
-    private static final int TIMEOUT_MILLIS = 120_000;
     private static final String SKIP = "Skip 1 s";
 
     @RegisterExtension
@@ -43,7 +42,6 @@ class PlayServiceTest {
 
     @Test
     void anOldLeaderCatchesUpAndAWallClockMakesTheReplicasDiffer(Page page, @TempDir Path folder) throws IOException {
-        page.setDefaultTimeout(TIMEOUT_MILLIS);
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
         Path file = Files.copy(Path.of("tests/raft/nodes/jobs/JobQueue.java"), folder.resolve("JobQueue.java"));
         try (PlayPage play = visitor.play(page, file.toString())) {

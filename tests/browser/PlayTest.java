@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,18 +25,12 @@ import testing.FullRun;
 class PlayTest {
     private static final int WIDTH = 1300;
     private static final int PHONE_WIDTH = 400;
-    private static final int TIMEOUT_MILLIS = 60_000;
     private static final int MAX_PRESSES = 20;
     private static final String NEXT = "Next change";
     private static final String MARKUP = "\"<img src=x>\"";
 
     @RegisterExtension
     final Visitor visitor = new Visitor(WIDTH);
-
-    @BeforeEach
-    void waitLongerForTheServer(Page page) {
-        page.setDefaultTimeout(TIMEOUT_MILLIS);
-    }
 
     @Test
     void aCutLinkLosesAValueAndTheSavedTestShowsIt(Page page) throws IOException {

@@ -31,7 +31,6 @@ import testing.Matrix;
 class PlayVerdictTest {
     private static final int WIDTH = 1280;
     private static final int HEIGHT = 800;
-    private static final int TIMEOUT_MILLIS = 120_000;
     private static final String NEXT = "Next change";
     private static final String SKIP = "Skip 1 s";
     private static final String LOAD = "Background load";
@@ -52,7 +51,6 @@ class PlayVerdictTest {
 
     @BeforeEach
     void prepare(Page page) {
-        page.setDefaultTimeout(TIMEOUT_MILLIS);
         page.setViewportSize(WIDTH, HEIGHT);
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
     }

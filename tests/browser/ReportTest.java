@@ -338,7 +338,7 @@ class ReportTest {
     @FullRun
     void aLongRunHasEveryMessage(Page page) throws IOException, InterruptedException {
         Path report = Reports.make(Visitor.ROOT, "large", Reports.LARGE_RUN);
-        page.navigate(report.toUri().toString(), new Page.NavigateOptions().setTimeout(120_000));
+        page.navigate(report.toUri().toString());
         int messages = page.locator(".counts td:first-of-type").allTextContents().stream()
                 .mapToInt(count -> Integer.parseInt(count.replace(",", "")))
                 .sum();

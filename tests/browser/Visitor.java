@@ -25,7 +25,9 @@ final class Visitor implements BeforeEachCallback, AfterEachCallback, ParameterR
     static final Path ROOT = Path.of(System.getProperty("bench.root", "")).toAbsolutePath();
     static final int HEIGHT = 900;
 
-    private static final int TIMEOUT_MILLIS = 10_000;
+    /** This only ends a test that hangs. A busy machine can take many seconds to load a page. */
+    private static final int TIMEOUT_MILLIS = 120_000;
+
     private static final FutureTask<Path> BOOK = new FutureTask<>(() -> Exhibition.build(ROOT));
 
     private final int width;
