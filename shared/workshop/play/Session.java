@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import sim.fault.Effect;
 import sim.fault.FaultSchedule;
 import sim.fault.NodeChange;
 
@@ -220,22 +221,27 @@ public final class Session {
         return source.nodes().orElseThrow(() -> new UserError("The node cannot run. Fix it, and save the file."));
     }
 
-    /** Keeps the plan, and ends the run at the cursor or after all that lies ahead of it, including a failure. */
+    /**
+     * Ends the run at the cursor or after all that lies ahead of it, including a failure. A load that is on gets more
+     * time. A pause does not, because the clients of any node would time out.
+     */
     private Position judged(long cursorMicros) {
         if (position.isJudged()) {
             return position;
         }
         long plannedNanos = Math.max(nanos(cursorMicros), position.plan().lastNanos());
-        Replay ahead = beyond(position.plan(), plannedNanos);
+        boolean hasLoad = position.plan().hasLoadAt(plannedNanos);
+        Plan plan = position.plan().ending(plannedNanos, effect -> hasLoad && effect instanceof Effect.Pause);
+        Replay ahead = beyond(plan, plannedNanos);
         long lastNanos = LongStream.of(
-                        plannedNanos + (position.plan().hasLoadAt(plannedNanos) ? JUDGED_LOAD.toNanos() : 0),
+                        plannedNanos + (hasLoad ? JUDGED_LOAD.toNanos() : 0),
                         initial.timeNanos(),
                         lastDelayEndNanos(ahead),
                         failureNanos(ahead),
                         failureNanos(latest))
                 .max()
                 .orElseThrow();
-        return new Position(position.plan(), (lastNanos / NANOS_PER_MILLI + 1) * NANOS_PER_MILLI, true);
+        return new Position(plan, (lastNanos / NANOS_PER_MILLI + 1) * NANOS_PER_MILLI, true);
     }
 
     /** A fault of a message waits for the next one on its link, so only a run shows when its delay ends. */

@@ -286,6 +286,9 @@ class SessionTest {
     @FullRun
     void aNoteNamesTheRulesThatDoNotApply(@TempDir Path mine) throws IOException {
         String renamed = Files.readString(Path.of("challenges/8a.java")).replace("votedFor", "ballot");
+        Files.copy(
+                Path.of("challenges/raft/Timeouts.java"),
+                Files.createDirectory(mine.resolve("raft")).resolve("Timeouts.java"));
         open("8a", Files.writeString(mine.resolve("8a.java"), renamed));
 
         assertContains(at(0, new Command.Reload()).notes().toString(), "did not apply", "votedFor");
