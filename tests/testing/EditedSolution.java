@@ -84,10 +84,10 @@ public record EditedSolution(Path main, Map<Path, String> texts) {
 
     /** Leaves the judge only what clients see. */
     public EditedSolution withoutInvariantsAndHints() {
-        return changedBy(
-                text -> text.replaceAll("(?m)^ *(invariants\\.agree|assert |throw new FatalError|hints\\.mark).*$", "")
-                        .replaceAll("hints\\.vary\\(\"[^\"]*\", (\\w+), \\d+\\)", "$1")
-                        .replace("currentTerm", "myTerm")); // Every step rule needs this name.
+        return changedBy(text -> text.replaceAll("(?m)^ *(invariants\\.agree|assert |hints\\.mark).*$", "")
+                .replaceAll("throw new FatalError\\(\"Leader Completeness.*", "")
+                .replaceAll("hints\\.vary\\(\"[^\"]*\", (\\w+), \\d+\\)", "$1")
+                .replace("currentTerm", "myTerm")); // Every step rule needs this name.
     }
 
     private EditedSolution changedBy(UnaryOperator<String> change) {
