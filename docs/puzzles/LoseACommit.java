@@ -26,7 +26,7 @@ final class LoseACommit extends Puzzle {
         allow(1, Move.Kind.TIMER);
         offer("Time out", Timer.election("n1"), Timer.election("n2"));
         firstAttempt("challenges/variants/8b-any-candidate.java")
-                .code("boolean isUpToDate(", "void receiveVoteRequest(", "void putEntry(")
+                .code("boolean isUpToDate(", "void receiveVoteRequest(")
                 .hint("Two of three nodes are enough to commit the write. What if the third becomes the next leader?")
                 .explain("`isUpToDate` returns true for any candidate, even one that lacks a committed entry.");
 
