@@ -222,8 +222,8 @@ public final class Session {
     }
 
     /**
-     * Ends the run at the cursor or after all that lies ahead of it, including a failure. A load that is on gets more
-     * time. A pause does not, because the clients of any node would time out.
+     * Ends the run at the cursor or after all that lies ahead of it, including a failure. A background load runs on
+     * for longer. Paused nodes resume first, because otherwise even a correct node's clients would time out.
      */
     private Position judged(long cursorMicros) {
         if (position.isJudged()) {

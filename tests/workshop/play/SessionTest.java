@@ -423,7 +423,7 @@ class SessionTest {
     }
 
     static Stream<String> stages() {
-        return Matrix.named(Stage.ALL.stream().map(Stage::id).toList(), "3c", "5c", "6c", "8b", "9c").stream();
+        return Matrix.named(Stage.ALL.stream().map(Stage::id).toList(), "1", "3c", "5c", "6c", "8b", "9c").stream();
     }
 
     @Tag("long")
