@@ -136,6 +136,7 @@ class KafkaFailoverTest {
                         0,
                         producer.send(new ProducerRecord<>(other, "tea")).get().offset());
             }
+            producer.close(); // Its next request for metadata would create the topic again, once the name is free.
 
             try (var wire = new KafkaWire(
                     "127.0.0.1:" + cluster.broker(controller).ports().kafka())) {
