@@ -362,6 +362,23 @@ class FollowerTest {
         assertTrue(logText().contains("replacement"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRequestFromTheStartOfTheLogCommitsOnlyItsOwnEntries(int count) throws Exception {
+        leader.replicate(1, "first", "second");
+        List<LogEntryProto> shared =
+                leader.log(1, "first", "second").getEntriesList().subList(0, count);
+        var call = leader.connect();
+
+        call.send(leader.log(2).toBuilder()
+                        .addAllEntries(shared)
+                        .setLeaderCommit(5)
+                        .build())
+                .reply();
+
+        assertEquals(count - 1, call.send(leader.log(2)).reply().getFollowerCommit());
+    }
+
     @Test
     void aReplicaThatHasMovedAwayIsNotMissed() throws Exception {
         leader.replicate(1, "first");

@@ -70,7 +70,7 @@ final class PeerRequests {
         RaftServer.Division division = addresseeOf(request.getServerRequest());
         if (request.getEntriesCount() == 0) {
             stopIf(new CommittedLog(division).isContradictedBy(request), division);
-            return server.appendEntriesAsync(request); // A heartbeat must not wait for the disk.
+            return passOn(request); // A heartbeat must not wait for the disk.
         }
         return inTurn(division, () -> append(division, request));
     }
@@ -81,7 +81,7 @@ final class PeerRequests {
         if (!reserve.admitsCopies() && addsRecords(division, request)) {
             throw new IOException("The disk of " + server.getId() + " is full");
         }
-        AppendEntriesReplyProto reply = awaitWhileOpen(division, server.appendEntriesAsync(request));
+        AppendEntriesReplyProto reply = awaitWhileOpen(division, passOn(request));
         if (reply.getResult() == AppendResult.SUCCESS) {
             // Ratis checks the term before it appends. A vote in between was cast without regard to these entries.
             if (termOf(division) != request.getLeaderTerm()) {
@@ -91,6 +91,19 @@ final class PeerRequests {
             Group.replicaOf(division).raiseMark(stored);
         }
         return reply;
+    }
+
+    /**
+     * A follower may commit only up to the last entry of a request, because its later entries may be an earlier leader's.
+     * If the request starts at index 0, Ratis 3.3.0 goes one entry further, so this lowers the request's commit index.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> passOn(AppendEntriesRequestProto request) throws IOException {
+        if (request.hasPreviousLog()) {
+            return server.appendEntriesAsync(request);
+        }
+        long commitIndex = Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1);
+        return server.appendEntriesAsync(
+                request.toBuilder().setLeaderCommit(commitIndex).build());
     }
 
     private void stopIf(boolean hasDiverged, RaftServer.Division division) throws FatalException {
