@@ -363,20 +363,20 @@ class FollowerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void aRequestFromTheStartOfTheLogCommitsOnlyItsOwnEntries(int count) throws Exception {
+    @ValueSource(ints = {-1, 0}) // With -1, the request is a heartbeat.
+    void aRequestFromTheStartOfTheLogCommitsOnlyItsOwnEntries(int lastIndexInRequest) throws Exception {
         leader.replicate(1, "first", "second");
-        List<LogEntryProto> shared =
-                leader.log(1, "first", "second").getEntriesList().subList(0, count);
+        List<LogEntryProto> stored = leader.log(1, "first", "second").getEntriesList();
+        var fromNextLeader = leader.log(2).toBuilder()
+                .addAllEntries(stored.subList(0, lastIndexInRequest + 1))
+                .setLeaderCommit(5)
+                .build();
         var call = leader.connect();
 
-        call.send(leader.log(2).toBuilder()
-                        .addAllEntries(shared)
-                        .setLeaderCommit(5)
-                        .build())
-                .reply();
+        call.send(fromNextLeader).reply();
 
-        assertEquals(count - 1, call.send(leader.log(2)).reply().getFollowerCommit());
+        var replyToHeartbeat = call.send(leader.log(2)).reply();
+        assertEquals(lastIndexInRequest, replyToHeartbeat.getFollowerCommit());
     }
 
     @Test

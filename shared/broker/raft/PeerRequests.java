@@ -70,7 +70,7 @@ final class PeerRequests {
         RaftServer.Division division = addresseeOf(request.getServerRequest());
         if (request.getEntriesCount() == 0) {
             stopIf(new CommittedLog(division).isContradictedBy(request), division);
-            return passOn(request); // A heartbeat must not wait for the disk.
+            return passToRatis(request); // A heartbeat must not wait for the disk.
         }
         return inTurn(division, () -> append(division, request));
     }
@@ -81,7 +81,7 @@ final class PeerRequests {
         if (!reserve.admitsCopies() && addsRecords(division, request)) {
             throw new IOException("The disk of " + server.getId() + " is full");
         }
-        AppendEntriesReplyProto reply = awaitWhileOpen(division, passOn(request));
+        AppendEntriesReplyProto reply = awaitWhileOpen(division, passToRatis(request));
         if (reply.getResult() == AppendResult.SUCCESS) {
             // Ratis checks the term before it appends. A vote in between was cast without regard to these entries.
             if (termOf(division) != request.getLeaderTerm()) {
@@ -94,14 +94,17 @@ final class PeerRequests {
     }
 
     /**
-     * A follower may commit only up to the last entry of a request, because its later entries may be an earlier leader's.
-     * If the request starts at index 0, Ratis 3.3.0 goes one entry further, so this lowers the request's commit index.
+     * A follower may commit only up to the last entry of a request. Beyond that, its own log may still hold entries of a
+     * replaced leader. If a request names no previous entry, Ratis 3.3.0 commits one entry too many. So this method
+     * limits the commit index of such a request, whose entries start at index 0.
      */
-    private CompletableFuture<AppendEntriesReplyProto> passOn(AppendEntriesRequestProto request) throws IOException {
+    private CompletableFuture<AppendEntriesReplyProto> passToRatis(AppendEntriesRequestProto request)
+            throws IOException {
         if (request.hasPreviousLog()) {
             return server.appendEntriesAsync(request);
         }
-        long commitIndex = Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1);
+        long lastIndexInRequest = request.getEntriesCount() - 1;
+        long commitIndex = Math.min(request.getLeaderCommit(), lastIndexInRequest);
         return server.appendEntriesAsync(
                 request.toBuilder().setLeaderCommit(commitIndex).build());
     }
