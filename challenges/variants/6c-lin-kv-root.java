@@ -12,12 +12,12 @@
 // caught for: unavailable
 // seeds: 3
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import kv.Kv;
 import node.RpcError;
-import tools.jackson.core.type.TypeReference;
-import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * As Datomic does it: a state is a map that never changes, stored under a name of its own, and lin-kv's "root" says which is
@@ -32,19 +32,27 @@ final class RootNode extends TransactionNode {
     private static final String ROOT = "root";
 
     private final Kv<String> root = new Kv<>(this, Kv.LIN, String.class);
-    private final Kv<List<Op>> states = new Kv<>(this, Kv.LIN, new TypeReference<List<Op>>() {});
+    private final Kv<ObjectNode> states = new Kv<>(this, Kv.LIN, ObjectNode.class);
 
     @Override
     List<Op> execute(List<Op> txn) {
         var name = root.read(ROOT).orElse("");
-        var state = new LinkedHashMap<JsonNode, Op>();
-        if (!name.isEmpty()) for (var entry : states.read(name).orElseThrow()) state.put(entry.k(), entry);
-        var done = txn.stream().map(op -> carryOut(op, state)).toList();
-        if (!txn.stream().allMatch(Op::isRead)) commit(name, List.copyOf(state.values()));
+        var state = name.isEmpty()
+                ? JsonNodeFactory.instance.objectNode()
+                : states.read(name).orElseThrow();
+        var done = txn.stream().map(op -> applyTo(state, op)).toList();
+        if (!txn.stream().allMatch(Op::isRead)) commit(name, state);
         return done;
     }
 
-    private void commit(String before, List<Op> state) {
+    private static Op applyTo(ObjectNode state, Op op) {
+        var key = op.k().toString();
+        if (op.isRead()) return op.with(state.optional(key).orElse(NullNode.instance));
+        state.set(key, op.v());
+        return op;
+    }
+
+    private void commit(String before, ObjectNode state) {
         var name = id() + "-" + Long.toHexString(random().nextLong());
         states.write(name, state);
         if (!root.casOrCreate(ROOT, before, name))
