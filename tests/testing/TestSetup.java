@@ -23,6 +23,10 @@ import sim.runtime.NodeOutput;
  */
 public final class TestSetup implements TestExecutionListener {
     private static final Duration LONGEST_TEST = Duration.ofMinutes(10);
+
+    /** The full run's largest cases need minutes of every core, which they share with other tests. */
+    private static final Duration LONGEST_TEST_OF_FULL_RUN = Duration.ofMinutes(30);
+
     private static final int FRAMES_SHOWN = 20;
     private static final Timer TIMER = new Timer("test deadlines", true);
 
@@ -41,14 +45,15 @@ public final class TestSetup implements TestExecutionListener {
     public void executionStarted(TestIdentifier test) {
         if (test.isTest()) {
             Thread thread = Thread.currentThread();
+            Duration limit = Matrix.isFullRun() ? LONGEST_TEST_OF_FULL_RUN : LONGEST_TEST;
             TimerTask deadline = new TimerTask() {
                 @Override
                 public void run() {
-                    giveUp(test, thread);
+                    giveUp(test, thread, limit);
                 }
             };
             deadlines.put(test, deadline);
-            TIMER.schedule(deadline, LONGEST_TEST.toMillis());
+            TIMER.schedule(deadline, limit.toMillis());
         }
     }
 
@@ -59,11 +64,11 @@ public final class TestSetup implements TestExecutionListener {
         }
     }
 
-    private static void giveUp(TestIdentifier test, Thread thread) {
+    private static void giveUp(TestIdentifier test, Thread thread, Duration limit) {
         // Surefire buffers System.err, and would lose these lines when the JVM halts.
         var err = new PrintStream(new FileOutputStream(FileDescriptor.err), true);
         err.println("FAILED " + test.getUniqueId());
-        err.println("    timed out after " + LONGEST_TEST.toSeconds() + " s, here:");
+        err.println("    timed out after " + limit.toSeconds() + " s, here:");
         Stream.of(thread.getStackTrace()).limit(FRAMES_SHOWN).forEach(frame -> err.println("    at " + frame));
         err.println("The remaining tests were not run.");
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);

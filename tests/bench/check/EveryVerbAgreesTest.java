@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import junit.WorkloadCheck;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +41,7 @@ import workshop.judge.Submission;
  * first seed, which has each verb's own treatment of the source.
  */
 @Tag("long")
+@Order(1)
 class EveryVerbAgreesTest {
     private static final Path ROOT = Path.of("");
 
