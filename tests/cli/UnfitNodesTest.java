@@ -85,7 +85,7 @@ final class UnfitNodesTest {
     @Test
     @Tag("long")
     void aKindOfOperationThatNeverSucceedsIsNoPass() throws IOException {
-        var check = check("broadcast", "if (true) throw new RpcError(11, id());", "--search --time 4 --rate 0");
+        var check = check("broadcast", "if (true) throw new RpcError(11, id());", "--search --rate 0");
         check.exitsWith(ExitCodes.VACUOUS, "never ok: no broadcast succeeded; the first error: error 11");
         check.exitsWith(ExitCodes.VACUOUS, "of the runs were vacuous");
     }
